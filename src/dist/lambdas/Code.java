@@ -2,7 +2,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 
-/** The instructions of a method without branches, as they are written down. */
+/** The instructions of a method without loops or variables, as they are written down. */
 final class Code {
 
     /** Kinds of method handles (The Java Virtual Machine Specification, table 5.4.3.5-A). */
@@ -11,6 +11,8 @@ final class Code {
     static final int NEW = 8;
 
     static final int INVOKESPECIAL = 0xb7;
+    static final int ICONST_0 = 0x03;
+    static final String ANY = "Ljava/lang/Object;";
 
     private static final int INVOKEVIRTUAL = 0xb6;
     private static final int INVOKESTATIC = 0xb8;
@@ -22,13 +24,14 @@ final class Code {
     private static final int DUP = 0x59;
     private static final int OBJECT = 0xbb;
     private static final int CHECKCAST = 0xc0;
-    private static final String ANY = "Ljava/lang/Object;";
 
     /** What turns a number of one type into one of the other. */
     private static final String WIDENING = "IJ\u0085 IF\u0086 ID\u0087 JF\u0089 JD\u008a FD\u008d ";
 
     private final ConstantPool pool;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream frames = new ByteArrayOutputStream();
+    private int lastFrame = -1;
     private int deepest = 4;
 
     Code(ConstantPool pool) {
@@ -51,6 +54,16 @@ final class Code {
         bytes.write(ILOAD + Types.family(type));
         bytes.write(local);
         deepest += 2;
+    }
+
+    /** Returns false unless that instruction branches on the one value that is on the stack. */
+    void falseUnless(int branch) {
+        put(branch, 5);
+        put(ICONST_0);
+        put(IRETURN);
+        // A same_frame (4.7.4) is its distance from the one before, which has to be less than 64.
+        frames.write(bytes.size() - lastFrame - 1);
+        lastFrame = bytes.size();
     }
 
     /** Begins to make an object: the constructor's arguments follow. */
@@ -126,13 +139,17 @@ final class Code {
         out.writeShort(pool.utf8(descriptor));
         out.writeShort(1);
         out.writeShort(pool.utf8("Code"));
-        out.writeInt(12 + bytes.size());
+        out.writeInt(20 + bytes.size() + frames.size());
         out.writeShort(deepest);
         out.writeShort(locals);
         out.writeInt(bytes.size());
         bytes.writeTo(out);
         out.writeShort(0);
-        out.writeShort(0);
+        out.writeShort(1);
+        out.writeShort(pool.utf8("StackMapTable"));
+        out.writeInt(2 + frames.size());
+        out.writeShort(frames.size());
+        frames.writeTo(out);
     }
 
     private static ClassFile.Handle of(String type, String name, String descriptor) {

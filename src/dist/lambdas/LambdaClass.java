@@ -1,4 +1,3 @@
-import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -8,14 +7,8 @@ import java.util.List;
  * The class of one lambda or method reference: it keeps what is captured, and its one method calls what the compiler made of the
  * lambda's body, converting as {@link java.lang.invoke.LambdaMetafactory} says.
  */
-final class LambdaClass {
+final class LambdaClass extends NestMate {
 
-    /** The static method that makes an instance. */
-    static final String FACTORY = "of";
-
-    private static final int JAVA_17 = 61;
-    private static final int FINAL_SYNTHETIC = 0x1030;
-    private static final int STATIC = 0x1008;
     private static final int PUBLIC = 0x1001;
     private static final int PRIVATE = 0x1002;
     private static final int PRIVATE_FINAL = 0x1012;
@@ -23,33 +16,17 @@ final class LambdaClass {
     private static final int ALOAD_0 = 0x2a;
     private static final int ARETURN = 0xb0;
     private static final int RETURN = 0xb1;
-    private static final int GETFIELD = 0xb4;
     private static final int PUTFIELD = 0xb5;
 
-    private final ClassFile host;
-    private final String name;
-    private final ClassFile.Site site;
-    private final ConstantPool pool = new ConstantPool();
     private final List<String> captured;
 
     LambdaClass(ClassFile host, String name, ClassFile.Site site) {
-        this.host = host;
-        this.name = name;
-        this.site = site;
+        super(host, name, site);
         this.captured = Types.parameters(site.descriptor());
     }
 
-    String name() {
-        return name;
-    }
-
-    /** The class file. */
-    byte[] bytes() throws IOException {
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        DataOutputStream out = new DataOutputStream(body);
-        out.writeShort(FINAL_SYNTHETIC);
-        out.writeShort(pool.type(name));
-        out.writeShort(pool.type("java/lang/Object"));
+    @Override
+    void members(DataOutputStream out) throws IOException {
         out.writeShort(1);
         out.writeShort(pool.type(Types.constant(Types.result(site.descriptor()))));
         out.writeShort(captured.size());
@@ -59,22 +36,9 @@ final class LambdaClass {
         }
         out.writeShort(3);
         constructor().write(out, PRIVATE, "<init>", made(), 1 + Types.size(captured));
-        factory().write(out, STATIC, FACTORY, site.descriptor(), Types.size(captured));
+        factory().write(out, STATIC, ENTRY, site.descriptor(), Types.size(captured));
         String erased = host.methodType(site.arguments().get(0));
         function(erased).write(out, PUBLIC, site.name(), erased, 1 + Types.size(Types.parameters(erased)));
-        out.writeShort(1);
-        out.writeShort(pool.utf8("NestHost"));
-        out.writeInt(2);
-        out.writeShort(pool.type(host.nestHost()));
-
-        ByteArrayOutputStream file = new ByteArrayOutputStream();
-        DataOutputStream head = new DataOutputStream(file);
-        head.writeInt(0xcafebabe);
-        head.writeInt(JAVA_17);
-        head.writeShort(pool.count());
-        head.write(pool.bytes());
-        head.write(body.toByteArray());
-        return file.toByteArray();
     }
 
     private void member(DataOutputStream out, int access, String called, String descriptor) throws IOException {

@@ -10,12 +10,14 @@ import java.util.stream.Stream;
 /**
  * Gives each lambda of compiled classes a class with a name: {@code java NamedLambdas.java DIRECTORY}. A lambda's class is made
  * when its place is first reached, in about a tenth of a millisecond, even where it lies in an archive of classes; a class with a
- * name is loaded from there in a third of that, and a small scan passes hundreds of such places. What is written in the
+ * name is loaded from there in a third of that, and a small scan passes hundreds of such places. The same is done for the
+ * {@code equals} and {@code hashCode} of records, the first of which takes some 20 milliseconds to be linked. What is written in the
  * directory does just what was there before.
  */
 public final class NamedLambdas {
 
     private static final String METAFACTORY = "java/lang/invoke/LambdaMetafactory";
+    private static final String OBJECT_METHODS = "java/lang/runtime/ObjectMethods";
 
     private final Path directory;
     private final Map<String, ClassFile> classes = new TreeMap<>();
@@ -52,12 +54,17 @@ public final class NamedLambdas {
         int number = 0;
         for (ClassFile.Site site : from.sites()) {
             if (site.bootstrap().owner().equals(METAFACTORY) && site.bootstrap().name().equals("metafactory")) {
-                LambdaClass made = new LambdaClass(from, from.name() + "$$Lambda" + number++, site);
-                from.call(site, made.name(), LambdaClass.FACTORY);
-                classes.get(from.nestHost()).addNestMember(made.name());
-                write(made.name(), made.bytes());
+                add(new LambdaClass(from, from.name() + "$$Lambda" + number++, site));
+            } else if (site.bootstrap().owner().equals(OBJECT_METHODS) && !site.name().equals("toString")) {
+                add(new EqualityClass(from, from.name() + "$$" + site.name(), site));
             }
         }
+    }
+
+    private void add(NestMate made) throws IOException {
+        made.host.call(made.site, made.name, NestMate.ENTRY);
+        classes.get(made.host.nestHost()).addNestMember(made.name);
+        write(made.name, made.bytes());
     }
 
     private void write(String name, byte[] bytes) throws IOException {

@@ -29,6 +29,17 @@ class NamedLambdasTest {
 
                 record Pair(String left, long right) {}
 
+                record None() {}
+
+                record All(boolean z, char c, byte b, short s, int i, long j, float f, double d, String t, int[] a) {
+                    /** Differs from all others in one field; in none for a number that no field has. */
+                    static All of(int n) {
+                        return new All(n == 0, n == 1 ? 'a' : 'b', (byte) (n == 2 ? 1 : 0), (short) (n == 3 ? 1 : 0), n == 4 ? 1 : 0,
+                                n == 5 ? 1L << 40 : 0, n == 6 ? 1 : Float.NaN, n == 7 ? -0.0 : 0.0, n == 8 ? null : new String("t"),
+                                n == 9 ? new int[0] : null);
+                    }
+                }
+
                 interface Named {
                     default Supplier<String> name() {
                         return () -> hidden() + this.getClass().getSimpleName().isEmpty();
@@ -99,6 +110,11 @@ class NamedLambdasTest {
                     out.add(Stream.of("b", "a").sorted(Comparator.reverseOrder()).map(s -> s + own).collect(Collectors.joining(",")));
                     Function<Integer, Function<Integer, Integer>> curried = a -> b -> a * b;
                     out.add(curried.apply(6).apply(7));
+                    for (int n = 0; n <= 10; n++) {
+                        out.add(List.of(All.of(n).equals(All.of(-1)), All.of(-1).equals(All.of(n)), All.of(n).equals(All.of(n))));
+                        out.add(All.of(n).hashCode() == All.of(-1).hashCode());
+                    }
+                    out.add(List.of(new None().equals(new None()), new None().equals(null), All.of(0).equals(new None())));
                     return out.toString();
                 }
             }
@@ -134,7 +150,7 @@ class NamedLambdasTest {
     /** How many functions the virtual machine has to make classes for. */
     private long dynamicCalls() throws Exception {
         long calls = 0;
-        for (String name : List.of("Sample", "Sample$Nested", "Sample$Named")) {
+        for (String name : List.of("Sample", "Sample$Nested", "Sample$Named", "Sample$All")) {
             byte[] file = Files.readAllBytes(folder.resolve("sample").resolve(name + ".class"));
             try (URLClassLoader tool = loader("tool")) {
                 var type = tool.loadClass("ClassFile");
@@ -144,7 +160,8 @@ class NamedLambdasTest {
                 sites.setAccessible(true);
                 calls += ((List<?>) sites.invoke(made.newInstance((Object) file)))
                         .stream()
-                                .filter(site -> site.toString().contains("LambdaMetafactory"))
+                                .filter(site ->
+                                        site.toString().matches(".*(LambdaMetafactory|name=equals|name=hashCode).*"))
                                 .count();
             }
         }
