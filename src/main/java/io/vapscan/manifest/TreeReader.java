@@ -68,7 +68,12 @@ public final class TreeReader {
 
     /** Reads a file's first document, which may be a list as well: never a mapping that is taken for something else. */
     public static Result readList(String path, byte[] content) {
-        return read(path, content, Limits.DEFAULT, true);
+        return readList(path, content, Limits.DEFAULT);
+    }
+
+    /** As {@link #readList(String, byte[])}, with limits of its own. */
+    public static Result readList(String path, byte[] content, Limits limits) {
+        return read(path, content, limits, true);
     }
 
     /**

@@ -1,47 +1,49 @@
 package io.vapscan.triage;
 
 import io.vapscan.object.Fields;
+import io.vapscan.object.Lists;
 import io.vapscan.scan.ControlInfo;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** Controls that an exception is for: the control's id, its name, a framework that holds it, a rule of it; all that are given. */
-record ControlChoice(Map<String, NamePattern> fields) {
+/**
+ * Controls that an exception is for; all that is given has to match.
+ *
+ * @param id the control's id
+ * @param name its name
+ * @param framework a framework that holds it
+ * @param rule a rule of it
+ */
+record ControlChoice(
+        @Nullable NamePattern id,
+        @Nullable NamePattern name,
+        @Nullable NamePattern framework,
+        @Nullable NamePattern rule) {
 
     static ControlChoice of(Map<String, Object> tree) throws MalformedException {
-        Map<String, NamePattern> fields = new LinkedHashMap<>();
-        for (String field : new String[] {"controlID", "controlName", "frameworkName", "ruleName"}) {
-            String written = written(tree, field);
-            if (!written.isEmpty()) {
-                fields.put(field, NamePattern.of(field, written));
-            }
-        }
-        if (fields.isEmpty()) {
+        ControlChoice choice = new ControlChoice(
+                pattern(tree, "controlID"),
+                pattern(tree, "controlName"),
+                pattern(tree, "frameworkName"),
+                pattern(tree, "ruleName"));
+        if (choice.id == null && choice.name == null && choice.framework == null && choice.rule == null) {
             throw new MalformedException("posturePolicies: an entry without controlID, controlName, frameworkName or"
                     + " ruleName names no control");
         }
-        return new ControlChoice(fields);
+        return choice;
     }
 
     /** Kubescape writes {@code controlID}; {@code controlId} is a common slip, and no other key is meant by it. */
-    private static String written(Map<String, Object> tree, String field) {
+    private static @Nullable NamePattern pattern(Map<String, Object> tree, String field) throws MalformedException {
         String exact = Fields.string(tree, field);
-        return exact.isEmpty() && field.equals("controlID") ? Fields.string(tree, "controlId") : exact;
+        String written = exact.isEmpty() && field.equals("controlID") ? Fields.string(tree, "controlId") : exact;
+        return written.isEmpty() ? null : NamePattern.of(field, written);
     }
 
-    boolean matches(ControlInfo control, String rule) {
-        for (Map.Entry<String, NamePattern> entry : fields.entrySet()) {
-            NamePattern pattern = entry.getValue();
-            boolean matched = switch (entry.getKey()) {
-                case "controlID" -> pattern.matches(control.id());
-                case "controlName" -> pattern.matches(control.name());
-                case "frameworkName" -> control.frameworks().stream().anyMatch(pattern::matches);
-                default -> pattern.matches(rule);
-            };
-            if (!matched) {
-                return false;
-            }
-        }
-        return true;
+    boolean matches(ControlInfo control, String ruleName) {
+        return (id == null || id.matches(control.id()))
+                && (name == null || name.matches(control.name()))
+                && (framework == null || Lists.any(control.frameworks(), framework::matches))
+                && (rule == null || rule.matches(ruleName));
     }
 }

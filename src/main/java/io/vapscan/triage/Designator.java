@@ -3,6 +3,7 @@ package io.vapscan.triage;
 import io.vapscan.object.Fields;
 import io.vapscan.scan.ScannedObject;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -32,6 +33,28 @@ record Designator(Map<String, NamePattern> attributes) {
         return new Designator(attributes);
     }
 
+    /** What it is looked up by: one of the {@link #keys} of every object that it matches. */
+    List<String> key() {
+        return List.of(literal("namespace"), literal("name"));
+    }
+
+    /** An object's namespace and name, and either or both left open. */
+    static List<List<String>> keys(ScannedObject object) {
+        String namespace = NamePattern.folded(namespace(object));
+        String name = NamePattern.folded(object.name());
+        return List.of(List.of(namespace, name), List.of(namespace, ""), List.of("", name), List.of("", ""));
+    }
+
+    private String literal(String attribute) {
+        NamePattern pattern = attributes.get(attribute);
+        String literal = pattern == null ? null : pattern.literal();
+        return literal == null ? "" : literal;
+    }
+
+    private static String namespace(ScannedObject object) {
+        return object.namespace().isEmpty() ? "default" : object.namespace();
+    }
+
     boolean matches(ScannedObject object) {
         for (Map.Entry<String, NamePattern> entry : attributes.entrySet()) {
             if (!matches(entry.getKey(), entry.getValue(), object)) {
@@ -45,7 +68,7 @@ record Designator(Map<String, NamePattern> attributes) {
         return switch (attribute) {
             case "name" -> pattern.matches(object.name());
             case "kind" -> pattern.matches(object.kind().kind());
-            case "namespace" -> pattern.matches(object.namespace().isEmpty() ? "default" : object.namespace());
+            case "namespace" -> pattern.matches(namespace(object));
             case "cluster" -> pattern.matches("");
             case "path" -> pattern.matches(object.source().path());
             default ->

@@ -1,5 +1,6 @@
 package io.vapscan.triage;
 
+import io.vapscan.manifest.Limits;
 import io.vapscan.manifest.TreeReader;
 import io.vapscan.object.Fields;
 import io.vapscan.scan.Problem;
@@ -12,6 +13,9 @@ import java.util.Map;
  * problem; the others count all the same.
  */
 public final class ExceptionFile {
+
+    /** In bytes: what is generated for a large repository, nearly a kilobyte an object, is longer than any manifest. */
+    private static final int LONGEST = 128 << 20;
 
     private final List<ExceptionPolicy> policies = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
@@ -26,7 +30,9 @@ public final class ExceptionFile {
 
     /** Adds a file's entries. */
     public void read(String path, byte[] content) {
-        TreeReader.Result result = TreeReader.readList(path, content);
+
+        TreeReader.Result result =
+                TreeReader.readList(path, content, new Limits(LONGEST, LONGEST, Limits.DEFAULT.depth()));
         if (result instanceof TreeReader.Items list) {
             for (Object item : list.items()) {
                 Map<String, Object> entry = Fields.mapOrNull(item);

@@ -1,8 +1,8 @@
 package io.vapscan.triage;
 
 import io.vapscan.object.Fields;
+import io.vapscan.object.Lists;
 import io.vapscan.scan.ControlInfo;
-import io.vapscan.scan.RuleResponse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,10 +62,8 @@ record ExceptionPolicy(
         return name.isEmpty() ? "(no name)" : name;
     }
 
-    boolean matches(ControlInfo control, RuleResponse response) {
-        return controls.stream()
-                        .anyMatch(choice ->
-                                choice.matches(control, response.rule().name()))
-                && designators.stream().anyMatch(designator -> designator.matches(response.object()));
+    /** Whether it is for that rule of a control, whatever the object. */
+    boolean isFor(ControlInfo control, String rule) {
+        return Lists.any(controls, choice -> choice.matches(control, rule));
     }
 }

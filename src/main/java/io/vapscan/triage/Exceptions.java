@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Exceptions {
 
     private final ExceptionFile file;
+    private final ExceptionIndex index;
     private final boolean inline;
     private final Instant now;
     private final int[] uses;
@@ -36,6 +37,7 @@ public final class Exceptions {
      */
     public Exceptions(ExceptionFile file, boolean inline, Instant now) {
         this.file = file;
+        this.index = new ExceptionIndex(file.policies(), now);
         this.inline = inline;
         this.now = now;
         this.uses = new int[file.policies().size()];
@@ -91,8 +93,8 @@ public final class Exceptions {
     /** Counts what each exception is good for: every one that matches is used. */
     private void count(ControlReport report) {
         for (RuleResponse response : report.responses(RuleStatus.FAILED)) {
-            for (int i = 0; i < uses.length; i++) {
-                uses[i] += isMatch(file.policies().get(i), report.control(), response) ? 1 : 0;
+            for (int number : index.matching(report.control(), response)) {
+                uses[number]++;
             }
             if (isAccepted(response.object(), report.control())) {
                 inlineUses.merge(inlineName(response.object(), report.control().id()), 1, Integer::sum);
@@ -108,9 +110,9 @@ public final class Exceptions {
     /** The first exception is named, or the first that disables. */
     private @Nullable Excepted exception(ControlInfo control, RuleResponse response) {
         Excepted first = null;
-        for (ExceptionPolicy policy : file.policies()) {
-            boolean better = first == null || (policy.disables() && !first.disabled());
-            if (better && isMatch(policy, control, response)) {
+        for (int number : index.matching(control, response)) {
+            ExceptionPolicy policy = file.policies().get(number);
+            if (first == null || (policy.disables() && !first.disabled())) {
                 first = new Excepted(policy.name(), policy.reason(), false, policy.disables());
             }
         }
@@ -118,10 +120,6 @@ public final class Exceptions {
         return first == null && own != null && isAccepted(response.object(), control)
                 ? new Excepted(InlineException.KEY, own.reason(), true)
                 : first;
-    }
-
-    private boolean isMatch(ExceptionPolicy policy, ControlInfo control, RuleResponse response) {
-        return now.isBefore(policy.expires()) && policy.matches(control, response);
     }
 
     /** Whether the object's own annotations accept what the control says. */

@@ -15,8 +15,6 @@ import java.util.TreeMap;
 /** Writes the exceptions that would accept a report's failures: one for each object, with its controls. */
 public final class GeneratedExceptions {
 
-    private static final String SPECIAL = "\\.+*?()|[]{}^$";
-
     private GeneratedExceptions() {}
 
     /** The exceptions as JSON, in the order of the objects. */
@@ -30,7 +28,9 @@ public final class GeneratedExceptions {
                 objects.put(ordinal, response.object());
                 if (ordinal != last) {
                     controls.computeIfAbsent(ordinal, o -> new ArrayList<>())
-                            .add(Map.of("controlID", quoted(control.control().id())));
+                            .add(Map.of(
+                                    "controlID",
+                                    NamePattern.quoted(control.control().id())));
                 }
                 last = ordinal;
             }
@@ -46,12 +46,12 @@ public final class GeneratedExceptions {
         entry.put("policyType", "postureExceptionPolicy");
         entry.put("actions", List.of("alertOnly"));
         Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put("kind", quoted(object.kind().kind()));
+        attributes.put("kind", NamePattern.quoted(object.kind().kind()));
         if (!object.namespace().isEmpty()) {
-            attributes.put("namespace", quoted(object.namespace()));
+            attributes.put("namespace", NamePattern.quoted(object.namespace()));
         }
         if (!object.name().isEmpty()) {
-            attributes.put("name", quoted(object.name()));
+            attributes.put("name", NamePattern.quoted(object.name()));
         }
         Map<String, Object> designator = new LinkedHashMap<>();
         designator.put("designatorType", "Attributes");
@@ -60,13 +60,5 @@ public final class GeneratedExceptions {
         entry.put("posturePolicies", controls);
         entry.put("reason", "TODO: say why");
         return entry;
-    }
-
-    private static String quoted(String text) {
-        StringBuilder out = new StringBuilder();
-        for (int i = 0; i < text.length(); i++) {
-            out.append(SPECIAL.indexOf(text.charAt(i)) >= 0 ? "\\" : "").append(text.charAt(i));
-        }
-        return out.toString();
     }
 }
