@@ -24,8 +24,25 @@ public final class Globs {
     public static PathMatcher matcher(String glob) {
         int flags = WINDOWS ? Pattern.DOTALL | Pattern.CASE_INSENSITIVE : Pattern.DOTALL;
         Pattern pattern = Pattern.compile(new GlobExpression(glob).text(), flags);
+        String required = required(glob);
         return WINDOWS
                 ? path -> pattern.matches(path.toString().replace('\\', '/'))
-                : path -> pattern.matches(path.toString());
+                : path -> path.toString().contains(required) && pattern.matches(path.toString());
+    }
+
+    /** A text, perhaps empty, that is in every path that a pattern matches: to look for it rules most paths out far faster than to match. */
+    public static String required(String glob) {
+        int longest = 0;
+        int end = 0;
+        int from = 0;
+        for (int i = 0; i < glob.length() && "[{\\".indexOf(glob.charAt(i)) < 0; i++) {
+            if ("*?/".indexOf(glob.charAt(i)) >= 0) {
+                from = i + 1;
+            } else if (i + 1 - from > longest) {
+                end = i + 1;
+                longest = end - from;
+            }
+        }
+        return glob.substring(end - longest, end);
     }
 }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ignore files: {@code .vapscanignore} and {@code .kubescapeignore}, in the working directory and in the directories that
@@ -26,6 +27,16 @@ public final class IgnoreFiles {
     private final boolean on;
     private final Map<String, List<IgnorePattern>> read = new HashMap<>();
     private int leftOut;
+    private @Nullable Directory last;
+
+    /**
+     * What the files of one directory have in common: they come one after another.
+     *
+     * @param path with a slash at its end; empty for the working directory
+     * @param from see {@link #start}
+     * @param isIgnored whether it, or a directory around it, is ignored as a whole
+     */
+    private record Directory(String path, Set<String> arguments, int from, boolean isIgnored) {}
 
     private IgnoreFiles(boolean on) {
         this.on = on;
@@ -57,17 +68,24 @@ public final class IgnoreFiles {
         if (!on || arguments.contains(file)) {
             return false;
         }
-        int from = start(file, arguments);
-        if (from < 0) {
-            return false;
+        String path = file.substring(0, file.lastIndexOf('/') + 1);
+        Directory directory = last;
+        if (directory == null || !directory.path.equals(path) || !directory.arguments.equals(arguments)) {
+            int from = start(path, arguments);
+            directory = new Directory(path, arguments, from, from >= 0 && isWithinIgnored(path, from, arguments));
+            last = directory;
         }
-        int named = Math.max(from, named(file, arguments));
-        for (int slash = file.indexOf('/', from); slash >= 0; slash = file.indexOf('/', slash + 1)) {
-            if (slash > named && ignored(file.substring(0, slash), from, true)) {
+        return directory.isIgnored || ignored(file, directory.from, false);
+    }
+
+    private boolean isWithinIgnored(String path, int from, Set<String> arguments) {
+        int named = Math.max(from, named(path, arguments));
+        for (int slash = path.indexOf('/', from); slash >= 0; slash = path.indexOf('/', slash + 1)) {
+            if (slash > named && ignored(path.substring(0, slash), from, true)) {
                 return true;
             }
         }
-        return ignored(file, from, false);
+        return false;
     }
 
     /** How much of the file's name is the longest directory that was named; negative where none was. */

@@ -2,16 +2,18 @@ package io.vapscan.scan;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.vapscan.manifest.Globs;
 import java.util.Optional;
 
 /**
  * A line of an ignore file, as gitignore(5) describes it.
  *
  * @param pattern for the path from the ignore file's directory
+ * @param required what is in each path that it matches
  * @param negated whether it takes back what an earlier line ignores
  * @param directories whether it is for directories only
  */
-record IgnorePattern(Pattern pattern, boolean negated, boolean directories) {
+record IgnorePattern(Pattern pattern, String required, boolean negated, boolean directories) {
 
     private static final String SPECIAL = "\\.+()|{}^$";
 
@@ -29,14 +31,16 @@ record IgnorePattern(Pattern pattern, boolean negated, boolean directories) {
         text = text.startsWith("/") ? text.substring(1) : text;
         try {
             Pattern pattern = Pattern.compile((anchored ? "" : "(?:.*/)?") + expression(text), Pattern.DOTALL);
-            return text.isEmpty() ? Optional.empty() : Optional.of(new IgnorePattern(pattern, negated, directories));
+            return text.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new IgnorePattern(pattern, Globs.required(text), negated, directories));
         } catch (PatternSyntaxException malformed) {
             return Optional.empty();
         }
     }
 
     boolean matches(String path, boolean directory) {
-        return (directory || !directories) && pattern.matches(path);
+        return (directory || !directories) && path.contains(required) && pattern.matches(path);
     }
 
     private static String stripped(String line) {
