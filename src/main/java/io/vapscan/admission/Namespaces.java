@@ -21,6 +21,8 @@ public final class Namespaces {
     private final Others others;
     private final Map<String, Map<String, Object>> plain = new ConcurrentHashMap<>();
 
+    private final Map<String, Map<String, String>> givenLabels = new ConcurrentHashMap<>();
+
     private Namespaces(Map<String, Map<String, Object>> byName, Others others) {
         this.byName = byName;
         this.others = others;
@@ -102,8 +104,12 @@ public final class Namespaces {
 
     /** The labels that a Namespace is known to have. */
     Map<String, String> labels(String name) {
+        return byName.containsKey(name) ? givenLabels.computeIfAbsent(name, this::withName) : Map.of(NAME_LABEL, name);
+    }
+
+    private Map<String, String> withName(String name) {
         Map<String, String> labels = new LinkedHashMap<>(Metadata.labels(byName.get(name)));
         labels.put(NAME_LABEL, name);
-        return labels;
+        return Collections.unmodifiableMap(labels);
     }
 }

@@ -2,12 +2,18 @@ package io.vapscan.admission;
 
 import io.vapscan.cel.value.NullValue;
 import io.vapscan.object.GroupVersionKind;
+import io.vapscan.object.LabelSelector;
 import io.vapscan.object.Metadata;
+import io.vapscan.policy.ParamRef;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ParamIndex {
 
+    /** So many answers are kept: a server is asked about any namespace. */
+    private static final int MOST_QUERIES = 50_000;
+
     private final List<Map<String, Object>> written;
     private final Holder holder;
-    private final Map<GroupVersionKind, List<Map<String, Object>>> byKind = new ConcurrentHashMap<>();
+    private final Map<GroupVersionKind, SortedMap<String, Map<String, Object>>> byKind = new ConcurrentHashMap<>();
+    private final Map<List<?>, List<Optional<Map<String, Object>>>> selected = new ConcurrentHashMap<>();
 
     private final Map<Object, Map<String, SharedValues.SharedValue>> values =
             Collections.synchronizedMap(new IdentityHashMap<>(2));
@@ -74,26 +84,48 @@ public final class ParamIndex {
         return known.byKey;
     }
 
-    /** All of a kind, in its version: a server serves an object in every version of its kind. */
-    List<Map<String, Object>> all(GroupVersionKind kind) {
-        List<Map<String, Object>> known = byKind.get(kind);
+    /**
+     * Those that a binding names or selects, by namespace and name.
+     *
+     * @param kind in the version that is asked for: a server serves an object in every version of its kind
+     * @param namespace null for a kind that has none
+     */
+    List<Optional<Map<String, Object>>> selected(GroupVersionKind kind, @Nullable String namespace, ParamRef ref) {
+        List<?> query = Arrays.asList(kind, namespace, ref.name(), ref.selector());
+        List<Optional<Map<String, Object>>> known = selected.get(query);
         if (known == null) {
-            known = find(kind);
-            byKind.put(kind, known);
+            SortedMap<String, Map<String, Object>> all = byKind.computeIfAbsent(kind, this::find);
+            known = selected(ref, (namespace == null ? all : all.subMap(namespace + "\0", namespace + "\1")).values());
+            if (selected.size() < MOST_QUERIES) {
+                selected.put(query, known);
+            }
         }
         return known;
     }
 
-    private List<Map<String, Object>> find(GroupVersionKind kind) {
+    private static List<Optional<Map<String, Object>>> selected(ParamRef ref, Collection<Map<String, Object>> among) {
+        LabelSelector selector = ref.name().isEmpty() ? ref.labelSelector() : null;
+        List<Optional<Map<String, Object>>> found = new ArrayList<>();
+        for (Map<String, Object> param : among) {
+            if (ref.name().isEmpty()
+                    ? selector != null && selector.matches(Metadata.labels(param))
+                    : Metadata.name(param).equals(ref.name())) {
+                found.add(Optional.of(param));
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    private SortedMap<String, Map<String, Object>> find(GroupVersionKind kind) {
         // No name has a NUL: so the order is by namespace, then by name.
-        Map<String, Map<String, Object>> byName = new TreeMap<>();
+        SortedMap<String, Map<String, Object>> byName = new TreeMap<>();
         for (Map<String, Object> object : written) {
             Map<String, Object> held = isOfKind(object, kind) ? holder.hold(object, kind) : null;
             if (held != null) {
                 byName.put(Metadata.namespace(held) + "\0" + Metadata.name(held), held);
             }
         }
-        return List.copyOf(new ArrayList<>(byName.values()));
+        return byName;
     }
 
     private static boolean isOfKind(Map<String, Object> object, GroupVersionKind kind) {

@@ -1,6 +1,5 @@
 package io.vapscan.admission;
 
-import io.vapscan.object.LabelSelector;
 import io.vapscan.object.Metadata;
 import io.vapscan.object.ResourceKind;
 import io.vapscan.policy.ParamKind;
@@ -60,16 +59,13 @@ public sealed interface Params {
         if (!served.namespaced() && !ref.namespace().isEmpty()) {
             return new Misconfigured("paramRef.namespace must not be provided for a cluster-scoped `paramKind`");
         }
-        List<Optional<Map<String, Object>>> found = new ArrayList<>();
-        for (Map<String, Object> param : world.params().all(kind.groupVersionKind())) {
-            boolean there = !served.namespaced() || Metadata.namespace(param).equals(paramNamespace);
-            if (there && selects(ref, param)) {
-                found.add(Optional.of(param));
-            }
+        List<Optional<Map<String, Object>>> found =
+                world.params().selected(kind.groupVersionKind(), served.namespaced() ? paramNamespace : null, ref);
+        List<String> ungiven = List.of();
+        if (kind.groupVersionKind().equals(UngivenNamespaces.KIND)) {
+            found = new ArrayList<>(found);
+            ungiven = ungiven(ref, namespace, world.namespaces(), found);
         }
-        List<String> ungiven = kind.groupVersionKind().equals(UngivenNamespaces.KIND)
-                ? ungiven(ref, namespace, world.namespaces(), found)
-                : List.of();
         boolean isSure = !found.isEmpty() || !ref.name().isEmpty() || !ref.deniesWhenNotFound();
         Found all = new Found(found, ungiven, isSure);
         return all.isEmpty() && ref.deniesWhenNotFound()
@@ -81,7 +77,7 @@ public sealed interface Params {
     private static List<String> ungiven(
             ParamRef ref, String namespace, Namespaces given, List<Optional<Map<String, Object>>> found) {
         List<String> unknown = new ArrayList<>();
-        for (String name : UngivenNamespaces.of(ref, selector(ref), namespace, given)) {
+        for (String name : UngivenNamespaces.of(ref, ref.labelSelector(), namespace, given)) {
             Map<String, Object> plain = given.plain(name);
             if (plain == null) {
                 unknown.add(name);
@@ -91,21 +87,5 @@ public sealed interface Params {
         }
         found.sort(Comparator.comparing(param -> Metadata.name(param.orElse(Map.of()))));
         return unknown;
-    }
-
-    private static boolean selects(ParamRef ref, Map<String, Object> param) {
-        if (!ref.name().isEmpty()) {
-            return Metadata.name(param).equals(ref.name());
-        }
-        LabelSelector selector = selector(ref);
-        return selector != null && selector.matches(Metadata.labels(param));
-    }
-
-    /** What it selects by; null where that is none, which a server refuses with the binding. */
-    private static @Nullable LabelSelector selector(ParamRef ref) {
-        return LabelSelector.parse(ref.selector() == null ? Map.of() : ref.selector())
-                        instanceof LabelSelector.Valid valid
-                ? valid.selector()
-                : null;
     }
 }

@@ -1,5 +1,6 @@
 package io.vapscan.policy;
 
+import io.vapscan.object.LabelSelector;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -17,5 +18,12 @@ public record ParamRef(
     /** Whether a param that is not there is a configuration error. */
     public boolean deniesWhenNotFound() {
         return parameterNotFoundAction.equals("Deny");
+    }
+
+    /** What it selects by; null where that is no selector, which a server refuses with the binding. */
+    public @Nullable LabelSelector labelSelector() {
+        return LabelSelector.parse(selector == null ? Map.of() : selector) instanceof LabelSelector.Valid valid
+                ? valid.selector()
+                : null;
     }
 }
