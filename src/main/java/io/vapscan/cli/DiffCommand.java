@@ -5,6 +5,7 @@ import io.vapscan.report.SourceFiles;
 import io.vapscan.scan.Severity;
 import io.vapscan.triage.Difference;
 import io.vapscan.triage.SavedReport;
+import io.vapscan.triage.SavedResult;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +108,8 @@ final class DiffCommand implements Callable<Integer> {
 
     /** A report that was saved before. */
     static SavedReport report(String file, Console console) throws IOException {
-        SavedReport.Result result = SavedReport.read(file, console.content(file));
+        ReportFile<SavedResult> read = ReportFile.read(file, console, SavedResult::of);
+        SavedReport.Result result = SavedReport.read(file, read.tree(), read.results());
         if (result instanceof SavedReport.Saved readable) {
             return readable.report();
         }

@@ -3,8 +3,6 @@ package io.vapscan.cli;
 import io.vapscan.edit.Fix;
 import io.vapscan.edit.FixReport;
 import io.vapscan.edit.ObjectFixes;
-import io.vapscan.manifest.Limits;
-import io.vapscan.manifest.TreeReader;
 import io.vapscan.object.Fields;
 import io.vapscan.report.SourceFiles;
 import java.io.IOException;
@@ -96,8 +94,9 @@ final class FixCommand implements Callable<Integer> {
         if (request.review != null) {
             throw Failure.usage("--admission-review is judged by scan: a review is no file to edit");
         }
-        Map<String, Object> tree = tree();
-        List<ObjectFixes> fixes = chosen(FixReport.read(tree));
+        ReportFile<FixReport.Proposed> file = read();
+        Map<String, Object> tree = file.tree();
+        List<ObjectFixes> fixes = chosen(FixReport.read(tree, file.results()));
         if (fixes.isEmpty()) {
             console.out().println("The report proposes no fix.");
             return ExitCode.OK.code();
@@ -147,16 +146,11 @@ final class FixCommand implements Callable<Integer> {
         return included && judged.policy.skipControls.stream().noneMatch(fix.control()::equalsIgnoreCase);
     }
 
-    private Map<String, Object> tree() throws IOException {
-        TreeReader.Result result = TreeReader.read(report, console.content(report), Limits.ANY_LENGTH);
-        if (result instanceof TreeReader.Tree tree
-                && tree.fields().get("results") instanceof List
-                && tree.fields().get("resources") instanceof List) {
-            return tree.fields();
+    private ReportFile<FixReport.Proposed> read() throws IOException {
+        ReportFile<FixReport.Proposed> file = ReportFile.read(report, console, FixReport::proposed);
+        if (file.tree().get("results") instanceof List && file.tree().get("resources") instanceof List) {
+            return file;
         }
-        throw Failure.usage(
-                result instanceof TreeReader.Fault fault
-                        ? fault.text()
-                        : report + ": not a report in Kubescape's v2 layout: vapscan scan -f json writes one");
+        throw Failure.usage(report + ": not a report in Kubescape's v2 layout: vapscan scan -f json writes one");
     }
 }

@@ -1,6 +1,5 @@
 package io.vapscan.cli;
 
-import io.vapscan.report.JsonReport;
 import io.vapscan.report.RunInfo;
 import io.vapscan.scan.ScanReport;
 import io.vapscan.scan.Severity;
@@ -11,7 +10,6 @@ import io.vapscan.triage.GeneratedExceptions;
 import io.vapscan.triage.SavedReport;
 import io.vapscan.triage.Usage;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +45,7 @@ final class Triage {
     }
 
     /** The report with its accepted failures said to be so, and with what is new. */
-    ScanReport apply(ScanReport report, RunInfo run) throws IOException {
+    ScanReport apply(ScanReport report, RunInfo run) {
         Exceptions own = new Exceptions(
                 file, flags.inline, console.surroundings().clock().instant());
         ScanReport accepted = own.apply(report);
@@ -66,14 +64,9 @@ final class Triage {
         }
     }
 
-    private ScanReport compared(ScanReport report, SavedReport base, RunInfo run) throws IOException {
-        StringBuilder json = new StringBuilder();
-        JsonReport.json(run, 1).write(report, json);
-        SavedReport.Result head = SavedReport.read("the report", json.toString().getBytes(StandardCharsets.UTF_8));
-        if (!(head instanceof SavedReport.Saved readable)) {
-            throw Failure.usage("--baseline: " + ((SavedReport.Unreadable) head).text());
-        }
-        Difference difference = Difference.of(base, readable.report(), flags.granularity == Granularity.evidence);
+    private ScanReport compared(ScanReport report, SavedReport base, RunInfo run) {
+        Difference difference =
+                Difference.of(base, UnsavedReport.of(report, run), flags.granularity == Granularity.evidence);
         over = difference.over(least).size();
         List<String> notices = new ArrayList<>();
         notices.add("compared with " + flags.baseline + ": " + difference.summary());

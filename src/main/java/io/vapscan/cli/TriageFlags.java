@@ -64,8 +64,8 @@ final class TriageFlags {
     @Nullable
     String generate;
 
-    /** Whether exceptions and baselines look at an object after it is judged. */
+    /** Whether exceptions look at an object after it is judged. */
     boolean needsTree(ScannedObject object) {
-        return !exceptions.isEmpty() || baseline != null || (inline && Exceptions.isIn(object));
+        return !exceptions.isEmpty() || (inline && Exceptions.isIn(object));
     }
 }

@@ -1,6 +1,7 @@
 package io.vapscan.edit;
 
 import io.vapscan.object.Fields;
+import io.vapscan.object.Lists;
 import io.vapscan.object.PostureRules;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,17 +19,24 @@ public final class FixReport {
 
     private FixReport() {}
 
-    /** The objects for which something is proposed, in the report's order. */
-    public static List<ObjectFixes> read(Map<String, Object> report) {
+    /** The changes that one of a report's results proposes for the resource of that id. */
+    public record Proposed(String resourceId, List<Fix> fixes) {}
+
+    /**
+     * The objects for which something is proposed, in the report's order.
+     *
+     * @param results what its results {@link #proposed propose}
+     */
+    public static List<ObjectFixes> read(Map<String, Object> report, List<Proposed> results) {
         boolean own = isOwn(report);
         Map<String, Map<String, Object>> resources = new LinkedHashMap<>();
         for (Map<String, Object> resource : Fields.maps(report, "resources")) {
             resources.put(Fields.string(resource, "resourceID"), resource);
         }
         List<ObjectFixes> out = new ArrayList<>();
-        for (Map<String, Object> result : Fields.maps(report, "results")) {
-            Map<String, Object> resource = resources.get(Fields.string(result, "resourceID"));
-            List<Fix> fixes = fixes(result, own);
+        for (Proposed result : results) {
+            Map<String, Object> resource = resources.get(result.resourceId());
+            List<Fix> fixes = Lists.filtered(result.fixes(), fix -> own || fix.value() != null);
             if (resource != null && !fixes.isEmpty()) {
                 out.add(of(resource, fixes));
             }
@@ -66,26 +74,26 @@ public final class FixReport {
         return report.containsKey(OWN);
     }
 
-    private static List<Fix> fixes(Map<String, Object> result, boolean own) {
+    /** What one of a report's results proposes. */
+    public static Proposed proposed(Map<String, Object> result) {
         List<Fix> fixes = new ArrayList<>();
         for (Map<String, Object> control : Fields.maps(result, "controls")) {
             for (Map<String, Object> rule : Fields.maps(control, "rules")) {
                 if (PostureRules.fails(control, rule)) {
-                    Fields.maps(rule, "paths")
-                            .forEach(path -> add(path, Fields.string(control, "controlID"), own, fixes));
+                    Fields.maps(rule, "paths").forEach(path -> add(path, Fields.string(control, "controlID"), fixes));
                 }
             }
         }
-        return fixes;
+        return new Proposed(Fields.string(result, "resourceID"), fixes);
     }
 
-    private static void add(Map<String, Object> path, String control, boolean own, List<Fix> fixes) {
+    private static void add(Map<String, Object> path, String control, List<Fix> fixes) {
         String set = Fields.string(path, "fixPath", "path");
         String delete = Fields.string(path, "deletePath");
         if (!set.isEmpty()) {
             String value = String.valueOf(Fields.at(path, "fixPath", "value"));
             fixes.add(new Fix(control, set, value, Fields.string(path, "fixPath", "valueType")));
-        } else if (own && !delete.isEmpty()) {
+        } else if (!delete.isEmpty()) {
             fixes.add(new Fix(control, delete, null, ""));
         }
     }

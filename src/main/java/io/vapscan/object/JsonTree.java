@@ -7,10 +7,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +69,22 @@ public final class JsonTree {
         }
     }
 
+    /**
+     * The object of a text in UTF-8 that may be too long to be held.
+     *
+     * @param field where the object has a list of this name, it is left empty
+     * @param elements takes that list's elements instead, one by one
+     * @throws Unreadable when it is anything but one JSON object, or has that field twice
+     */
+    public static Map<String, @Nullable Object> of(InputStream in, String field, Consumer<@Nullable Object> elements)
+            throws Unreadable {
+        try (JsonParser parser = JSON.createParser(in)) {
+            return whole(parser, field, elements);
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
     /** What a parser found wrong, without what it says of its own settings. */
     public static String problem(JsonProcessingException problem) {
         String message = String.valueOf(problem.getOriginalMessage());
@@ -85,10 +103,27 @@ public final class JsonTree {
     }
 
     private static Map<String, @Nullable Object> whole(JsonParser parser) throws IOException {
+        return whole(parser, null, element -> {});
+    }
+
+    private static Map<String, @Nullable Object> whole(
+            JsonParser parser, @Nullable String field, Consumer<@Nullable Object> elements) throws IOException {
         if (parser.nextToken() != JsonToken.START_OBJECT) {
             throw new Unreadable("not a JSON object");
         }
-        Map<String, @Nullable Object> object = object(parser);
+        Map<String, @Nullable Object> object = new LinkedHashMap<>();
+        while (parser.nextToken() != JsonToken.END_OBJECT) {
+            String name = parser.currentName();
+            if (name.equals(field) && object.containsKey(name)) {
+                throw new Unreadable(name + " is there twice");
+            }
+            if (parser.nextToken() == JsonToken.START_ARRAY && name.equals(field)) {
+                array(parser, elements);
+                object.put(name, List.of());
+            } else {
+                object.put(name, value(parser));
+            }
+        }
         if (parser.nextToken() != null) {
             throw new Unreadable("more than one JSON object");
         }
@@ -101,9 +136,7 @@ public final class JsonTree {
             case START_OBJECT -> object(parser);
             case START_ARRAY -> {
                 List<@Nullable Object> elements = new ArrayList<>();
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    elements.add(value(parser));
-                }
+                array(parser, elements::add);
                 yield elements;
             }
             case VALUE_STRING -> WellFormed.of(parser.getText());
@@ -117,6 +150,12 @@ public final class JsonTree {
             case VALUE_NULL -> null;
             default -> throw new Unreadable("unexpected " + token);
         };
+    }
+
+    private static void array(JsonParser parser, Consumer<@Nullable Object> elements) throws IOException {
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            elements.accept(value(parser));
+        }
     }
 
     private static double number(JsonParser parser) throws IOException {

@@ -37,13 +37,13 @@ public record Difference(List<Finding> added, List<Finding> resolved, int unchan
         if (evidence) {
             return findings;
         }
-        Map<String, Finding> first = new LinkedHashMap<>();
-        findings.forEach(finding -> first.putIfAbsent(finding.key(false) + '\n' + finding.place(), finding));
+        Map<List<Object>, Finding> first = new LinkedHashMap<>();
+        findings.forEach(finding -> first.putIfAbsent(List.of(finding.key(false), finding.place()), finding));
         return List.copyOf(first.values());
     }
 
     private static List<Finding> without(List<Finding> findings, List<Finding> others, boolean evidence) {
-        Map<String, Integer> left = new HashMap<>();
+        Map<List<String>, Integer> left = new HashMap<>();
         others.forEach(other -> left.merge(other.key(evidence), 1, Integer::sum));
         List<Finding> rest = new ArrayList<>();
         for (Finding finding : findings) {

@@ -1,6 +1,7 @@
 package io.vapscan.triage;
 
 import io.vapscan.scan.Severity;
+import java.util.List;
 
 /**
  * A finding of a saved report.
@@ -30,7 +31,7 @@ public record Finding(
     }
 
     /** What makes it the same finding in two reports. */
-    String key(boolean withEvidence) {
-        return control + '\n' + identity + (withEvidence ? '\n' + evidence : "");
+    List<String> key(boolean withEvidence) {
+        return List.of(control, identity, withEvidence ? evidence : "");
     }
 }

@@ -1,10 +1,6 @@
 package io.vapscan.triage;
 
-import io.vapscan.manifest.Limits;
-import io.vapscan.manifest.TreeReader;
 import io.vapscan.object.Fields;
-import io.vapscan.object.JsonTree;
-import io.vapscan.object.PostureRules;
 import io.vapscan.scan.Severity;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +16,7 @@ import java.util.Map;
 public record SavedReport(List<Finding> findings, boolean messages) {
 
     private static final List<String> LISTS = List.of("results", "resources");
+    private static final String API = "/api=";
 
     /** What came of reading. */
     public sealed interface Result {}
@@ -30,13 +27,14 @@ public record SavedReport(List<Finding> findings, boolean messages) {
     /** No report: why, one line. */
     public record Unreadable(String text) implements Result {}
 
-    /** Reads a report. */
-    public static Result read(String path, byte[] content) {
-        TreeReader.Result result = tree(path, content);
-        if (result instanceof TreeReader.Fault fault) {
-            return new Unreadable(fault.text());
-        }
-        Map<String, Object> tree = ((TreeReader.Tree) result).fields();
+    /**
+     * Reads a report.
+     *
+     * @param path its file, as the user named it
+     * @param tree the report, with or without the elements of its results
+     * @param results what fails in these
+     */
+    public static Result read(String path, Map<String, Object> tree, List<SavedResult> results) {
         if (!tree.containsKey("results") || !tree.containsKey("summaryDetails")) {
             return new Unreadable(path + ": this is no report in Kubescape's v2 layout; write one with -f json");
         }
@@ -47,105 +45,56 @@ public record SavedReport(List<Finding> findings, boolean messages) {
                 return new Unreadable(path + ": " + key + " is no list, as reports have it; write one with -f json");
             }
         }
-        return new Saved(new Reading(tree).report());
+        Map<String, String> files = new HashMap<>();
+        for (Map<String, Object> resource : Fields.maps(tree, "resources")) {
+            files.put(Fields.string(resource, "resourceID"), Fields.string(resource, "source", "relativePath"));
+        }
+        return new Saved(of(results, files, Fields.map(tree, "summaryDetails", "controls")));
     }
 
-    /** Nearly all reports are JSON, and may be long: read as such they take a tenth of the memory. */
-    private static TreeReader.Result tree(String path, byte[] content) {
-        if (content.length > 0 && content[0] == '{') {
-            try {
-                return new TreeReader.Tree(JsonTree.of(content));
-            } catch (JsonTree.Unreadable otherwise) {
-                // It may be YAML all the same; if not, the other reader says where and why.
+    /**
+     * A report of these results.
+     *
+     * @param files where each object stands, by its id
+     * @param controls what a summary says of controls, by their ids, for results that name no severity
+     */
+    public static SavedReport of(List<SavedResult> results, Map<String, String> files, Map<String, Object> controls) {
+        List<Finding> findings = new ArrayList<>();
+        boolean messages = true;
+        for (SavedResult result : results) {
+            String id = result.resourceId();
+            int api = id.indexOf(API);
+            String identity = api < 0 ? id : id.substring(api + API.length());
+            String title = title(identity);
+            for (SavedResult.Failure failure : result.failures()) {
+                messages &= failure.isMessage();
+                findings.add(new Finding(
+                        failure.control(),
+                        failure.name(),
+                        severity(failure, controls),
+                        title,
+                        files.getOrDefault(id, ""),
+                        failure.line(),
+                        failure.evidence(),
+                        identity));
             }
         }
-        return TreeReader.read(path, content, Limits.ANY_LENGTH);
+        return new SavedReport(List.copyOf(findings), messages);
     }
 
-    /** Walks one report's tree. */
-    private static final class Reading {
-
-        private final Map<String, Object> tree;
-        private final Map<String, Map<String, Object>> resources = new HashMap<>();
-        private final List<Finding> findings = new ArrayList<>();
-        private boolean messages = true;
-
-        Reading(Map<String, Object> tree) {
-            this.tree = tree;
-            for (Map<String, Object> resource : Fields.maps(tree, "resources")) {
-                resources.put(Fields.string(resource, "resourceID"), resource);
-            }
+    /** The object's title from {@code group/version/namespace/kind/name}. */
+    private static String title(String identity) {
+        String[] parts = identity.split("/", 5);
+        if (parts.length < 5) {
+            return identity;
         }
+        return parts[3] + " " + (parts[2].isEmpty() ? "" : parts[2] + "/") + parts[4];
+    }
 
-        SavedReport report() {
-            for (Map<String, Object> result : Fields.maps(tree, "results")) {
-                String id = Fields.string(result, "resourceID");
-                for (Map<String, Object> control : Fields.maps(result, "controls")) {
-                    for (Map<String, Object> rule : Fields.maps(control, "rules")) {
-                        if (PostureRules.fails(control, rule)) {
-                            rule(id, control, rule);
-                        }
-                    }
-                }
-            }
-            return new SavedReport(List.copyOf(findings), messages);
-        }
-
-        private void rule(String id, Map<String, Object> control, Map<String, Object> rule) {
-            List<Map<String, Object>> violations = Fields.maps(rule, "vapscan", "violations");
-            for (Map<String, Object> violation : violations) {
-                findings.add(finding(id, control, rule, Fields.string(violation, "message")));
-            }
-            if (violations.isEmpty()) {
-                messages = false;
-                findings.add(finding(id, control, rule, paths(rule)));
-            }
-        }
-
-        private static String paths(Map<String, Object> rule) {
-            List<String> paths = new ArrayList<>();
-            for (Map<String, Object> path : Fields.maps(rule, "paths")) {
-                for (String kind : List.of("failedPath", "reviewPath", "deletePath")) {
-                    paths.add(Fields.string(path, kind));
-                }
-                paths.add(Fields.string(path, "fixPath", "path"));
-            }
-            paths.removeIf(String::isEmpty);
-            return String.join(", ", paths);
-        }
-
-        private Finding finding(String id, Map<String, Object> control, Map<String, Object> rule, String evidence) {
-            Map<String, Object> resource = resources.getOrDefault(id, Map.of());
-            int api = id.indexOf("/api=");
-            String identity = api < 0 ? id : id.substring(api + 5);
-            String file = Fields.string(resource, "source", "relativePath");
-            Long line = Fields.integer(rule, "vapscan", "line");
-            String controlId = Fields.string(control, "controlID");
-            return new Finding(
-                    controlId,
-                    Fields.string(control, "name"),
-                    severity(control, controlId),
-                    title(identity),
-                    file,
-                    line == null ? 0 : line.intValue(),
-                    evidence,
-                    identity);
-        }
-
-        /** The object's title from {@code group/version/namespace/kind/name}. */
-        private static String title(String identity) {
-            String[] parts = identity.split("/", 5);
-            if (parts.length < 5) {
-                return identity;
-            }
-            return parts[3] + " " + (parts[2].isEmpty() ? "" : parts[2] + "/") + parts[4];
-        }
-
-        private Severity severity(Map<String, Object> control, String id) {
-            String named = Fields.string(control, "severity");
-            String written =
-                    named.isEmpty() ? Fields.string(tree, "summaryDetails", "controls", id, "severity") : named;
-            return Severity.named(written).orElse(Severity.UNKNOWN);
-        }
+    private static Severity severity(SavedResult.Failure failure, Map<String, Object> controls) {
+        String written = failure.severity().isEmpty()
+                ? Fields.string(controls, failure.control(), "severity")
+                : failure.severity();
+        return Severity.named(written).orElse(Severity.UNKNOWN);
     }
 }

@@ -8,8 +8,12 @@ import static io.vapscan.fleet.Fleets.verdicts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vapscan.object.Fields;
+import io.vapscan.object.JsonTree;
+import io.vapscan.object.Lists;
 import io.vapscan.triage.Finding;
 import io.vapscan.triage.SavedReport;
+import io.vapscan.triage.SavedResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -209,7 +213,9 @@ class FleetFilesTest {
                 .write(judged(spark), PRIVILEGED, true);
         Path report = folder.resolve("out/reports/a.json");
 
-        SavedReport.Result result = SavedReport.read(report.toString(), Files.readAllBytes(report));
+        Map<String, Object> tree = JsonTree.of(Files.readAllBytes(report));
+        SavedReport.Result result =
+                SavedReport.read(report.toString(), tree, Lists.mapped(Fields.maps(tree, "results"), SavedResult::of));
 
         assertThat(result).isInstanceOf(SavedReport.Saved.class);
         List<Finding> findings = ((SavedReport.Saved) result).report().findings();
