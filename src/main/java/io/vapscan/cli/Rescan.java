@@ -10,9 +10,11 @@ import io.vapscan.scan.Workers;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -38,7 +40,7 @@ final class Rescan {
             controls.add(one.control());
             paths.add(one.file().path().toString());
         });
-        try (Workers workers = new Workers(1)) {
+        try (Workers workers = new Workers(flags.jobs)) {
             return conclude(mended, report(List.copyOf(controls), List.copyOf(paths), workers), console);
         }
     }
@@ -89,10 +91,12 @@ final class Rescan {
 
     private static Set<Key> found(ScanReport report, Predicate<RuleStatus> wanted) {
         Set<Key> found = new HashSet<>();
+        Map<String, String> files = new HashMap<>();
         for (ControlReport control : report.controls()) {
             for (RuleResponse response : control.responses()) {
                 if (wanted.test(response.status())) {
-                    String file = real(response.object().source().path());
+                    String file =
+                            files.computeIfAbsent(response.object().source().path(), Rescan::real);
                     found.add(new Key(
                             control.control().id(), file, response.object().title()));
                 }

@@ -3,23 +3,19 @@ package io.vapscan.edit;
 import io.vapscan.manifest.Chunk;
 import io.vapscan.manifest.Chunks;
 import io.vapscan.manifest.Document;
-import io.vapscan.manifest.ManifestReader;
 import io.vapscan.manifest.Parsed;
 import io.vapscan.manifest.Position;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A file under edit: one change after another, in any of its objects. Only the documents that change are read again. */
+/** A file under edit: one change after another, in any of its objects. Only the pieces that change are read again. */
 public final class FileEdit {
 
-    private static final String NAME = "";
-
-    private final List<byte[]> pieces = new ArrayList<>();
-    private final List<byte[]> between = new ArrayList<>();
+    private final byte[] content;
+    private final List<Piece> pieces = new ArrayList<>();
     private final Map<Integer, List<Target>> objects = new HashMap<>();
     private final List<Integer> documents = new ArrayList<>();
 
@@ -36,23 +32,20 @@ public final class FileEdit {
 
     /** Takes a file's bytes. */
     public FileEdit(byte[] content) {
-        int document = 0;
-        int end = 0;
+        this.content = content;
+        int next = 0;
         for (Chunk chunk : Chunks.of(content)) {
-            byte[] piece = Arrays.copyOfRange(content, chunk.from(), chunk.to());
-            pieces.add(piece);
-            between.add(Arrays.copyOfRange(content, end, chunk.from()));
-            end = chunk.to();
-            documents.add(document);
-            List<Parsed> parsed = new ManifestReader().read(NAME, piece);
-            for (Parsed one : parsed) {
-                document = Math.max(
-                        document,
-                        documents.get(documents.size() - 1) + one.source().document() + 1);
+            int first = next;
+            for (Piece piece : Piece.of(content, chunk)) {
+                List<Parsed> parsed = piece.read();
+                for (Parsed one : parsed) {
+                    next = Math.max(next, first + one.source().document() + 1);
+                }
+                documents.add(first);
+                objects.put(pieces.size(), objects(pieces.size(), parsed));
+                pieces.add(piece);
             }
-            objects.put(pieces.size() - 1, objects(pieces.size() - 1, parsed));
         }
-        between.add(Arrays.copyOfRange(content, end, content.length));
     }
 
     private List<Target> objects(int piece, List<Parsed> parsed) {
@@ -83,20 +76,26 @@ public final class FileEdit {
     /** Makes an edit of an object. */
     public Edited apply(Target object, Edit edit) {
         return made(
-                object, YamlEdit.apply(pieces.get(object.piece()), now(object).start(), edit));
+                object,
+                YamlEdit.apply(pieces.get(object.piece()).text(), now(object).start(), edit));
     }
 
     /** Makes all of the edits of an object or none. */
     Edited applyTogether(Target object, List<Edit> edits) {
         return made(
                 object,
-                YamlEdit.applyTogether(pieces.get(object.piece()), now(object).start(), edits));
+                YamlEdit.applyTogether(
+                        pieces.get(object.piece()).text(), now(object).start(), edits));
     }
 
     private Edited made(Target object, Edited edited) {
         if (edited instanceof Edited.Changed changed) {
-            pieces.set(object.piece(), changed.content());
-            objects.put(object.piece(), objects(object.piece(), new ManifestReader().read(NAME, changed.content())));
+            Piece piece = pieces.get(object.piece()).with(changed.content());
+            if (piece == null) {
+                return new Edited.Refused("it cannot be made without changing the List around it; edit it by hand");
+            }
+            pieces.set(object.piece(), piece);
+            objects.put(object.piece(), objects(object.piece(), piece.read()));
         }
         return edited;
     }
@@ -104,11 +103,13 @@ public final class FileEdit {
     /** The file's bytes now. */
     public byte[] content() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        for (int i = 0; i < pieces.size(); i++) {
-            out.writeBytes(between.get(i));
-            out.writeBytes(pieces.get(i));
+        int end = 0;
+        for (Piece piece : pieces) {
+            out.write(content, end, piece.chunk().from() - end);
+            out.writeBytes(piece.own());
+            end = piece.chunk().to();
         }
-        out.writeBytes(between.get(pieces.size()));
+        out.write(content, end, content.length - end);
         return out.toByteArray();
     }
 }

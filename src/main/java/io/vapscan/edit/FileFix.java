@@ -1,6 +1,8 @@
 package io.vapscan.edit;
 
+import io.vapscan.object.Lists;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class FileFix {
 
     private final FileEdit file;
+    private final Map<List<String>, List<FileEdit.Target>> targets = new HashMap<>();
     private final boolean skipForAPerson;
     private final List<Outcome> outcomes = new ArrayList<>();
 
@@ -30,6 +33,10 @@ public final class FileFix {
     public FileFix(byte[] content, boolean skipForAPerson) {
         this.file = new FileEdit(content);
         this.skipForAPerson = skipForAPerson;
+        for (FileEdit.Target target : file.objects()) {
+            targets.computeIfAbsent(ObjectFixes.identity(target.tree()), identity -> new ArrayList<>(1))
+                    .add(target);
+        }
     }
 
     /** Makes an object's changes: values first, then deletions from the back, so that indexes stay true. */
@@ -71,13 +78,11 @@ public final class FileFix {
     }
 
     private List<FileEdit.Target> found(ObjectFixes object) {
-        List<FileEdit.Target> named = file.objects().stream()
-                .filter(target -> object.is(target.tree()))
-                .toList();
+        List<FileEdit.Target> named = targets.getOrDefault(ObjectFixes.identity(object.object()), List.of());
         List<FileEdit.Target> there = named.stream()
                 .filter(target -> target.document() == object.document())
                 .toList();
-        return there.isEmpty() ? named : there;
+        return Lists.mapped(there.isEmpty() ? named : there, file::now);
     }
 
     /** What came of all changes. */

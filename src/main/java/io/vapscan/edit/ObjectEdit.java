@@ -4,9 +4,9 @@ import io.vapscan.manifest.Chunk;
 import io.vapscan.manifest.Chunks;
 import io.vapscan.manifest.Position;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Changes of one object as changes of its file's text, for editors that can apply them. */
@@ -16,6 +16,7 @@ public final class ObjectEdit {
 
     private final byte[] content;
     private final List<Chunk> chunks;
+    private final Map<Integer, List<Piece>> pieces = new ConcurrentHashMap<>();
 
     /** Takes a file's bytes. */
     public ObjectEdit(byte[] content) {
@@ -38,9 +39,11 @@ public final class ObjectEdit {
                 || !plan.refused().isEmpty()) {
             return List.of();
         }
-        byte[] piece = Arrays.copyOfRange(content, chunk.from(), chunk.to());
-        byte[] edited = piece;
-        Position inPiece = new Position(start.line() - chunk.line() + 1, start.column());
+        Piece piece = around(start, pieces.computeIfAbsent(chunk.from(), from -> Piece.of(content, chunk)));
+        byte[] edited = piece.text();
+        Position inPiece = piece.isItem()
+                ? piece.read().get(0).source().start()
+                : new Position(start.line() - chunk.line() + 1, start.column());
         for (FixPlan.Step step : plan.steps()) {
             Edited outcome = YamlEdit.apply(edited, inPiece, step.edit());
             if (outcome instanceof Edited.Refused) {
@@ -48,7 +51,15 @@ public final class ObjectEdit {
             }
             edited = outcome instanceof Edited.Changed changed ? changed.content() : edited;
         }
-        return TextEdit.between(text(piece), text(edited), chunk.line());
+        Piece after = piece.with(edited);
+        // Blanks in the place of what stands before an item on its line.
+        String before = " ".repeat(piece.chunk().column() - 1);
+        return after == null
+                ? List.of()
+                : TextEdit.between(
+                        before + text(piece.own()),
+                        before + text(after.own()),
+                        piece.chunk().line());
     }
 
     /** A byte order mark takes no column. */
@@ -61,6 +72,14 @@ public final class ObjectEdit {
         Chunk around = null;
         for (Chunk chunk : chunks) {
             around = chunk.line() <= start.line() && chunk.badSeparator() == null ? chunk : around;
+        }
+        return around;
+    }
+
+    private static Piece around(Position start, List<Piece> pieces) {
+        Piece around = pieces.get(0);
+        for (Piece piece : pieces) {
+            around = piece.chunk().isAfter(start) ? around : piece;
         }
         return around;
     }

@@ -38,16 +38,14 @@ public record ObjectFixes(
         return Fields.string(object, "kind") + " " + (namespace.isEmpty() ? name : namespace + "/" + name);
     }
 
-    boolean is(Map<String, Object> other) {
-        return same(other, "apiVersion")
-                && same(other, "kind")
-                && same(other, "metadata", "namespace")
-                && same(other, "metadata", "name")
-                && same(other, "metadata", "generateName");
-    }
-
-    private boolean same(Map<String, Object> other, String... path) {
-        return Fields.string(object, path).equals(Fields.string(other, path));
+    /** What an object is known by in its file. */
+    static List<String> identity(Map<String, Object> tree) {
+        return List.of(
+                Fields.string(tree, "apiVersion"),
+                Fields.string(tree, "kind"),
+                Fields.string(tree, "metadata", "namespace"),
+                Fields.string(tree, "metadata", "name"),
+                Fields.string(tree, "metadata", "generateName"));
     }
 
     /** The object without what the report adds to it. */

@@ -18,4 +18,9 @@ public record Chunk(
     public Chunk(int from, int to, int line, @Nullable String badSeparator) {
         this(from, to, line, 1, badSeparator);
     }
+
+    /** Whether it begins behind that position. */
+    public boolean isAfter(Position position) {
+        return line > position.line() || (line == position.line() && column > position.column());
+    }
 }

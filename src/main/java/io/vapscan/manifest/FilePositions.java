@@ -57,17 +57,12 @@ public final class FilePositions implements FieldPlaces {
         int high = chunks.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (isAfter(chunks.get(middle), position)) {
+            if (chunks.get(middle).isAfter(position)) {
                 high = middle;
             } else {
                 low = middle + 1;
             }
         }
         return low == 0 ? null : chunks.get(low - 1);
-    }
-
-    private static boolean isAfter(Chunk chunk, Position position) {
-        return chunk.line() > position.line()
-                || (chunk.line() == position.line() && chunk.column() > position.column());
     }
 }
