@@ -4,6 +4,7 @@ import io.vapscan.scan.CredentialNames;
 import io.vapscan.scan.CredentialTexts;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -12,15 +13,28 @@ final class Credentials {
 
     private static final String HIDDEN = "***";
     private static final Pattern FIELD = Pattern.compile(
-            "([\\w./-]{1,100})(\"?\\s{0,20}:\\s{1,20})(\"[^\"]*\"?|'[^']*'?|[^\\s,{}\\[\\]#\"'][^,}#]*)");
+            "([\\w./-]{1,100}+)(\"?\\s{0,20}:\\s{1,20})(\"[^\"]*\"?|'[^']*'?|[^\\s,{}\\[\\]#\"'][^,}#]*)");
     private static final Pattern NO_VALUE = Pattern.compile(".*(name|names|ref|seconds|path|type|kind)");
     private static final Pattern PLAIN_VALUE = Pattern.compile("(true|false|null|~)\\s*");
     private static final Pattern BLOCK = Pattern.compile("[|>][-+0-9]{0,3}\\s*");
 
+    private static final int MOST_HARMLESS = 20_000;
+    private static final int LONGEST_HARMLESS = 200;
+
+    private final Set<String> harmless;
     private boolean named;
 
     /** The column of the key whose text on the next lines is hidden; negative without. */
     private int block = -1;
+
+    /**
+     * Before an object's first line.
+     *
+     * @param harmless lines that by themselves neither hold nor name a credential, shared with others: most are shown again and again
+     */
+    Credentials(Set<String> harmless) {
+        this.harmless = harmless;
+    }
 
     /** The line with values hidden; remembers whether it names a credential, for the {@code value} or the text on the next. */
     String hide(String line) {
@@ -29,7 +43,15 @@ final class Credentials {
             return line.isBlank() ? line : line.substring(0, indent) + HIDDEN;
         }
         block = -1;
-        return CredentialTexts.withoutAssigned(fields(line), HIDDEN);
+        boolean alone = !named && line.length() <= LONGEST_HARMLESS;
+        if (alone && harmless.contains(line)) {
+            return line;
+        }
+        String safe = CredentialTexts.withoutAssigned(fields(line), HIDDEN);
+        if (alone && !named && block < 0 && safe.equals(line) && harmless.size() < MOST_HARMLESS) {
+            harmless.add(line);
+        }
+        return safe;
     }
 
     private String fields(String line) {

@@ -22,16 +22,17 @@ record Excerpt(int first, List<String> lines) {
     private static final int FARTHEST = 200;
 
     /** The lines around that one; none for Secrets, and where there is no such line. */
-    static Optional<Excerpt> around(SourceText text, ScannedObject object, int line) {
+    static Optional<Excerpt> around(SourceText text, ScannedObject object, int line, Credentials credentials) {
         Position start = object.source().start();
         boolean secret =
                 object.kind().kind().equals("Secret") && object.kind().group().isEmpty();
-        if (secret || line < start.line() || line > text.lines() || sharesItsLine(text.line(start.line()), start)) {
+        // JSON in one line, and objects within it: what else is on the line may be nobody's to see.
+        if (secret || line < start.line() || line > text.lines() || text.isBehindBrace(start)) {
             return Optional.empty();
         }
         int first = Math.max(start.line(), line - BEFORE);
         int last = Math.min(text.lines(), line + AFTER);
-        Credentials credentials = new Credentials();
+
         around(text, start.line(), first).forEach(credentials::hide);
         List<String> lines = new ArrayList<>();
         for (int number = first; number <= last; number++) {
@@ -63,12 +64,6 @@ record Excerpt(int first, List<String> lines) {
         return line.isBlank()
                 ? Integer.MAX_VALUE
                 : line.length() - line.stripLeading().length();
-    }
-
-    /** JSON in one line, and objects within it: what else is on the line may be nobody's to see. */
-    private static boolean sharesItsLine(String line, Position start) {
-        int column = Math.min(start.column() - 1, line.codePointCount(0, line.length()));
-        return line.substring(0, line.offsetByCodePoints(0, column)).contains("{");
     }
 
     /** Whether the line no longer belongs to an object that began at that column: a Secret may be next. */

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The data that a page's script shows: controls, objects and findings, every text made safe to print. */
@@ -22,6 +24,8 @@ final class HtmlFindings {
     private final Map<Integer, Integer> indexes = new HashMap<>();
     private final List<Shown> objects = new ArrayList<>();
     private final List<ControlReport> shown = new ArrayList<>();
+    private final Set<String> harmless = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> expressions = new ConcurrentHashMap<>();
 
     private HtmlFindings(Places places) {
         this.places = places;
@@ -102,11 +106,7 @@ final class HtmlFindings {
                                 .map(fix -> Tree.of(
                                         "path", Printable.line(fix.path()), "value", Printable.line(fix.value())))
                                 .toList(),
-                "why",
-                        response.violations().stream()
-                                .map(HtmlFindings::why)
-                                .distinct()
-                                .toList(),
+                "why", response.violations().stream().map(this::why).distinct().toList(),
                 "source", source(response, at));
     }
 
@@ -132,11 +132,11 @@ final class HtmlFindings {
         return texts.stream().map(Printable::line).toList();
     }
 
-    private static String why(Violation violation) {
+    private String why(Violation violation) {
         String param = violation.param() == null ? "" : ", param " + violation.param();
-        String expression = violation.expression().strip();
-        return Printable.line("policy " + violation.policy() + param
-                + (expression.isEmpty() ? "" : ": " + expression.replaceAll("\\s+", " ")));
+        String expression = expressions.computeIfAbsent(
+                violation.expression(), text -> text.strip().replaceAll("\\s+", " "));
+        return Printable.line("policy " + violation.policy() + param + (expression.isEmpty() ? "" : ": " + expression));
     }
 
     private @Nullable Object source(RuleResponse response, Position at) {
@@ -144,7 +144,7 @@ final class HtmlFindings {
         if (text == null) {
             return null;
         }
-        return Excerpt.around(text, response.object(), at.line())
+        return Excerpt.around(text, response.object(), at.line(), new Credentials(harmless))
                 .map(excerpt -> Tree.of("first", excerpt.first(), "line", at.line(), "lines", excerpt.lines()))
                 .orElse(null);
     }

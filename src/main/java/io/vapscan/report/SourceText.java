@@ -64,6 +64,19 @@ final class SourceText {
         return whole.substring(all[number - 1], end);
     }
 
+    /** Whether an opening brace stands before a position on its line, which may be the whole file. */
+    boolean isBehindBrace(Position position) {
+        String whole = text();
+        int at = starts()[position.line() - 1];
+        for (int column = 1; column < position.column() && at < whole.length(); column++) {
+            if (whole.charAt(at) == '{') {
+                return true;
+            }
+            at = whole.offsetByCodePoints(at, 1);
+        }
+        return false;
+    }
+
     private synchronized int[] starts() {
         int[] known = starts;
         if (known == null) {

@@ -25,6 +25,7 @@ public final class Evidences {
 
     private final ManifestFiles files;
     private final boolean secrets;
+    private final Map<String, Optional<FieldPath>> paths = new HashMap<>();
     private final Map<String, Optional<FilePositions>> positions = new HashMap<>();
     private final Map<Integer, Optional<Positions>> objects = new HashMap<>();
 
@@ -57,19 +58,31 @@ public final class Evidences {
     }
 
     private RuleResponse of(RuleResponse response) {
-        List<Evidence> found = new ArrayList<>();
-        for (String text : response.paths().failed()) {
-            FieldPath.parse(text).ifPresent(path -> found.add(evidence(response.object(), text, path)));
+        List<String> failed = response.paths().failed();
+        FoundAt at = response.paths().at();
+        List<Evidence> found = new ArrayList<>(failed.size());
+        for (int i = 0; i < failed.size(); i++) {
+            FieldPath path =
+                    paths.computeIfAbsent(failed.get(i), FieldPath::parse).orElse(null);
+            if (path != null) {
+                int line =
+                        at == null ? line(response.object(), path) : at.lines().get(i);
+                found.add(evidence(response.object(), failed.get(i), path, line));
+            }
         }
         return found.isEmpty() ? response : response.with(response.paths().with(found));
     }
 
-    private Evidence evidence(ScannedObject object, String text, FieldPath path) {
-        Object value = path.in(object.object());
-        int line = objects.computeIfAbsent(object.ordinal(), ordinal -> positions(object))
+    /** The line of a field that was not looked for when its object was judged; 0 where it is not known. */
+    private int line(ScannedObject object, FieldPath path) {
+        return objects.computeIfAbsent(object.ordinal(), ordinal -> positions(object))
                 .map(known -> known.nearest(path.steps()).line())
                 .orElse(0);
-        boolean masked = !secrets && Credentials.mayHold(object, path);
+    }
+
+    private Evidence evidence(ScannedObject object, String text, FieldPath path, int line) {
+        Object value = path.in(object.object());
+        boolean masked = value != null && !secrets && Credentials.mayHold(object, path);
         return new Evidence(text, value == null ? "" : masked ? MASK : shown(value), value != null, line);
     }
 

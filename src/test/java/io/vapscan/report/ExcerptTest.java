@@ -6,7 +6,10 @@ import io.vapscan.manifest.Document;
 import io.vapscan.manifest.ManifestReader;
 import io.vapscan.scan.ScannedObject;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ExcerptTest {
@@ -16,7 +19,7 @@ class ExcerptTest {
         Document document =
                 (Document) new ManifestReader().read("a.yaml", content).get(object);
         ScannedObject scanned = ScannedObject.of(object, document.source(), document.object());
-        return Excerpt.around(new SourceText(content), scanned, line)
+        return Excerpt.around(new SourceText(content), scanned, line, new Credentials(new HashSet<>()))
                 .map(Excerpt::lines)
                 .orElse(List.of());
     }
@@ -38,7 +41,7 @@ class ExcerptTest {
         assertThat(excerpt(manifest, 0, 6))
                 .contains("    - name: DB_PASSWORD", "      value: ***", "    - name: PORT", "      value: \"80\"");
         assertThat(String.join("\n", excerpt(manifest, 0, 6))).doesNotContain("hunter2", "abc");
-        Credentials credentials = new Credentials();
+        Credentials credentials = new Credentials(new HashSet<>());
         assertThat(credentials.hide("  automountServiceAccountToken: false")).endsWith(": false");
         assertThat(credentials.hide("  secretName: tls")).endsWith(": tls");
         assertThat(credentials.hide("\"clientSecret\": \"a,b\", \"x\": 1"))
@@ -50,7 +53,7 @@ class ExcerptTest {
 
     @Test
     void hidesWhatIsGivenToNamesOfCredentials() {
-        Credentials credentials = new Credentials();
+        Credentials credentials = new Credentials(new HashSet<>());
         assertThat(credentials.hide("args: [\"--password=a b\", --token=abc, '--client-secret=x', --replicas=3]"))
                 .isEqualTo("args: [\"--password=*** b\", --token=***, '--client-secret=***', --replicas=3]");
         assertThat(credentials.hide("- PGPASSWORD=hunter2 psql --token-file=/x --use-token=true"))
@@ -136,5 +139,17 @@ class ExcerptTest {
         assertThat(text.lines()).isEqualTo(5);
         assertThat(List.of(text.line(1), text.line(2), text.line(3), text.line(4), text.line(5)))
                 .containsExactly("a", "b", "c", "", "d");
+    }
+
+    @Test
+    void linesThatWereHarmlessElsewhereAreHiddenBelowACredential() {
+        Set<String> harmless = new HashSet<>();
+        for (int i = 0; i < 2; i++) {
+            Credentials credentials = new Credentials(harmless);
+            assertThat(Stream.of("  value: x", "- name: TOKEN", "  value: x", "token: |", "  value: x")
+                            .map(credentials::hide))
+                    .containsExactly("  value: x", "- name: TOKEN", "  value: ***", "token: |", "  ***");
+        }
+        assertThat(harmless).containsExactly("  value: x");
     }
 }
