@@ -56,6 +56,7 @@ final class PlainScan {
     private static String longName(String name) {
         return switch (name) {
             case "-v" -> "--verbose";
+            case "-E" -> "--show-evidence";
             case "-f" -> "--format";
             case "-o" -> "--output";
             case "-n" -> "--namespace";
@@ -70,6 +71,8 @@ final class PlainScan {
     private boolean flag(String name) {
         switch (name) {
             case "-v", "--verbose" -> command.flags.output.verbose = true;
+            case "-E", "--show-evidence" -> command.flags.output.evidence = true;
+            case "--baseline-fail-on-new" -> command.flags.triage.failOnNew = true;
             case "--fail-on-findings" -> command.flags.gate.findings = true;
             case "--fail-on-unknown" -> command.flags.gate.unknown = true;
             case "--fail-if-nothing-matched" -> command.flags.gate.nothingMatched = true;
@@ -84,6 +87,8 @@ final class PlainScan {
         List<String> values = switch (name) {
             case "-p", "--policy" -> command.flags.policy.policies;
             case "-b", "--binding" -> command.flags.policy.bindings;
+            case "--use-from" -> command.flags.policy.useFrom;
+            case "--exceptions" -> command.flags.triage.exceptions;
             case "--parameter-resource" -> command.flags.world.params;
             case "--namespaces" -> command.flags.world.namespaces;
             case "--crd-paths" -> command.flags.world.definitions;
@@ -113,6 +118,7 @@ final class PlainScan {
             case "-o", "--output" -> command.flags.output.output = value;
             case "--view" -> command.flags.output.view = value;
             case "-n", "--namespace" -> command.flags.request.namespace = value;
+            case "--baseline" -> command.flags.triage.baseline = value;
             case "--scan-timeout" -> command.flags.scanTimeout = value;
             case "--severity-threshold" -> command.flags.gate.severity = value;
             case "--jobs" -> {

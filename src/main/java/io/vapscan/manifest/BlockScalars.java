@@ -160,7 +160,7 @@ final class BlockScalars {
                 || c == '.'
                 || c == '$'
                 || c == '~'
-                || (c == '-' && isWordStart(bytes[at + 1]));
+                || (c == '-' && isWordStart(bytes[bytes[at + 1] == '-' ? at + 2 : at + 1]));
     }
 
     private static boolean isWordStart(byte c) {

@@ -27,6 +27,8 @@ class PlainScanTest {
             strings = {
                 "scan x.yaml",
                 "scan -",
+                "scan control C-0016 --use-from a,b.json --use-from=c d -E",
+                "scan --exceptions a,b --exceptions=c --baseline d --baseline-fail-on-new --show-evidence e",
                 "scan control C-0016,C-0017 a b c",
                 "scan framework NSA -f json,sarif -o out a",
                 "scan -p p1 --policy p2 --policy=p3 -b b --binding=b2 --parameter-resource q --namespaces n a",
@@ -59,6 +61,8 @@ class PlainScanTest {
                 "scan -f json --format csv a",
                 "scan --namespace a -n b a",
                 "scan -v -v a",
+                "scan -E --show-evidence a",
+                "scan --baseline a --baseline b c",
                 "scan --jobs=-1 a",
                 "scan --jobs two a",
                 "scan --jobs 12345 a",

@@ -43,6 +43,11 @@ class BlockReaderTest {
         "kind: Pod\n",
         "apiVersion: v1\n",
         "- - a\n",
+        "- --a=b\n",
+        "- --c: d\n",
+        "e: --1\n",
+        "- --\n",
+        "- ---f\n",
         "b: 1.50\n",
         "c: 12345678901234567890\n",
         "d: .inf\n",
@@ -107,6 +112,8 @@ class BlockReaderTest {
         "c-d",
         "e.f",
         "500m",
+        "--v=1",
+        "--",
         "2020-01-01"
     };
 
