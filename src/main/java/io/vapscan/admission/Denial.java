@@ -29,6 +29,11 @@ public record Denial(
         return new Denial(policy, binding, message, "Invalid", false, null);
     }
 
+    /** Whether the policy or its binding cannot be used, so that nothing was evaluated; a validation's message may say anything. */
+    public boolean isMisconfiguration() {
+        return !byValidation && message.startsWith("failed to configure ");
+    }
+
     /** The HTTP status code: {@code reasonToCode}. */
     public int code() {
         return code(reason);

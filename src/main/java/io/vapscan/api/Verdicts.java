@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class Verdicts {
 
     private static final List<String> DENY = List.of("Deny");
-    private static final String CONFIGURATION = "failed to configure ";
 
     private final AdmissionResponse response;
     private final Bound bound;
@@ -107,7 +106,7 @@ final class Verdicts {
         }
         for (Denial denial : response.denials()) {
             boolean own = denial.policy().equals(policy) && binding.name().equals(denial.binding());
-            if (own && denial.message().startsWith(CONFIGURATION)) {
+            if (own && denial.isMisconfiguration()) {
                 out.add(misconfigured(denial, binding.name()));
             }
         }

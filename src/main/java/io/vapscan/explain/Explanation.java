@@ -62,7 +62,7 @@ public record Explanation(AdmissionResponse response, List<PolicyExplanation> po
     /** What a server would say of a policy without evaluating anything. */
     private static void configured(AdmissionResponse response, List<PolicyExplanation> out) {
         for (Denial denial : response.denials()) {
-            if (denial.message().startsWith("failed to configure ")) {
+            if (denial.isMisconfiguration()) {
                 String binding = denial.binding() == null ? "" : denial.binding();
                 out.add(PolicyExplanation.gated(denial.policy(), binding, "denied", denial.message()));
             }

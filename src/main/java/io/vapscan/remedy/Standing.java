@@ -3,8 +3,10 @@ package io.vapscan.remedy;
 import io.vapscan.admission.AdmissionResponse;
 import io.vapscan.admission.AuditAnnotationResult;
 import io.vapscan.admission.Decision;
+import io.vapscan.admission.Denial;
 import io.vapscan.admission.FailedValidation;
 import io.vapscan.admission.PolicyEvaluation;
+import io.vapscan.object.Lists;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -46,12 +48,11 @@ record Standing(Map<Key, Boolean> admitted) {
                 int index = decision.expression().isEmpty() ? -1 : decision.index();
                 admitted.put(key(evaluation, index), decision.outcome() == Decision.Outcome.ADMIT);
             }
-            boolean annotated = evaluation.auditAnnotations().stream()
-                    .noneMatch(one -> one.action() == AuditAnnotationResult.Action.ERROR);
+            boolean annotated = !Lists.any(
+                    evaluation.auditAnnotations(), one -> one.action() == AuditAnnotationResult.Action.ERROR);
             admitted.merge(key(evaluation, -1), annotated, Boolean::logicalAnd);
         }
-        response.denials().stream()
-                .filter(denial -> denial.message().startsWith("failed to configure "))
+        Lists.filtered(response.denials(), Denial::isMisconfiguration)
                 .forEach(denial -> admitted.put(new Key(denial.policy(), "", "", -1), false));
         response.unknown()
                 .forEach(one -> admitted.put(new Key(one.policy(), one.binding(), "", -2 - one.index()), false));
@@ -68,9 +69,10 @@ record Standing(Map<Key, Boolean> admitted) {
 
     /** Whether nothing that this admits, or does not know, is refused there, and all that judges here judges there. */
     boolean isKeptBy(Standing later) {
-        boolean judged = admitted.entrySet().stream().allMatch(one -> !one.getValue() || later.admits(one.getKey()));
-        return judged
-                && later.admitted.entrySet().stream()
-                        .allMatch(one -> one.getValue() || Boolean.FALSE.equals(admitted.get(one.getKey())));
+        return later.admitted == admitted
+                || (!Lists.any(admitted.entrySet(), one -> one.getValue() && !later.admits(one.getKey()))
+                        && !Lists.any(
+                                later.admitted.entrySet(),
+                                one -> !one.getValue() && !Boolean.FALSE.equals(admitted.get(one.getKey()))));
     }
 }

@@ -6,6 +6,7 @@ import io.vapscan.admission.Decision;
 import io.vapscan.admission.Denial;
 import io.vapscan.admission.PolicyEvaluation;
 import io.vapscan.admission.UnknownVerdict;
+import io.vapscan.object.Lists;
 import io.vapscan.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +25,8 @@ final class Responses {
     private static final RuleResult PASSED =
             new RuleResult(RuleStatus.PASSED, List.of(), List.of(), List.of(), Paths.NONE, 0, null);
 
-    private final AdmissionResponse response;
+    private final List<Denial> misconfigurations;
+    private final Map<String, Set<String>> unknowns = new HashMap<>();
     private final Map<String, List<PolicyEvaluation>> evaluations = new HashMap<>();
     private final Map<String, List<String>> actions;
     private final @Nullable Map<String, Remedy> remedies;
@@ -42,7 +44,7 @@ final class Responses {
             Map<String, List<String>> actions,
             @Nullable Map<String, Remedy> remedies,
             boolean costs) {
-        this.response = response;
+        this.misconfigurations = Lists.filtered(response.denials(), Denial::isMisconfiguration);
         this.actions = actions;
         this.remedies = remedies;
         this.costs = costs;
@@ -50,6 +52,10 @@ final class Responses {
             evaluations
                     .computeIfAbsent(evaluation.policy(), policy -> new ArrayList<>(1))
                     .add(evaluation);
+        }
+        for (UnknownVerdict unknown : response.unknown()) {
+            unknowns.computeIfAbsent(unknown.policy(), policy -> new LinkedHashSet<>())
+                    .add(unknown.reason());
         }
     }
 
@@ -132,8 +138,8 @@ final class Responses {
 
     /** Configuration errors deny without an evaluation. */
     private void configuration(String policy, List<Violation> violations, Set<String> errors) {
-        for (Denial denial : response.denials()) {
-            if (denial.policy().equals(policy) && denial.message().startsWith("failed to configure ")) {
+        for (Denial denial : misconfigurations) {
+            if (denial.policy().equals(policy)) {
                 errors.add(denial.message());
                 violations.add(asAWhole(policy, denial.binding() == null ? "" : denial.binding(), denial.message()));
             }
@@ -145,14 +151,8 @@ final class Responses {
     }
 
     private List<String> unknowns(String policy) {
-        if (response.unknown().isEmpty()) {
-            return List.of();
-        }
-        return response.unknown().stream()
-                .filter(unknown -> unknown.policy().equals(policy))
-                .map(UnknownVerdict::reason)
-                .distinct()
-                .toList();
+        Set<String> reasons = unknowns.get(policy);
+        return reasons == null ? List.of() : List.copyOf(reasons);
     }
 
     /** What an evaluation was charged. */
