@@ -1,5 +1,7 @@
 package io.vapscan.scan;
 
+import io.vapscan.scan.ScannedObject;
+import io.vapscan.scan.Depth;
 import io.vapscan.admission.AdmissionRequest;
 import io.vapscan.admission.CompiledPolicy;
 import io.vapscan.admission.Intake;
@@ -67,7 +69,7 @@ public class JudgeBenchmark {
     }
 
     private static Judging judging(boolean verbose) {
-        return new Judging(RequestOptions.CREATE, "", false, verbose, Judging.Depth.VERDICTS);
+        return new Judging(RequestOptions.CREATE, "", false, verbose, Depth.COSTS);
     }
 
     /** Which policies concern it. */

@@ -64,25 +64,24 @@ public final class AdmissionScan {
      *
      * @param inputs what went in
      * @param policies the policies that judged, and those that a server would refuse
-     * @param outcomes one for each object, in order
+     * @param outcomes one for each object, in order; an object is judged whenever its outcome is looked at, by any thread
      */
     public record Report(Inputs inputs, StoredPolicies policies, List<Outcome> outcomes) {}
 
-    /** Asks about every object in turn. */
+    /** Stores the policies, for every object to be asked about. */
     public static Report run(Inputs inputs, ExpressionCompilers compilers) {
         StoredPolicies policies = StoredPolicies.of(inputs.support(), compilers, Rbac.of(inputs.support()) != null);
         World world = world(inputs.support(), inputs.objects(), inputs.written());
         RequestFactory requests = new RequestFactory(inputs.options(), world);
         PolicySet set = policies.policySet();
-        List<Outcome> outcomes = new ArrayList<>();
-        for (Map<String, Object> object : inputs.objects()) {
+        List<Outcome> outcomes = Lists.viewed(inputs.objects(), object -> {
             Intake intake = requests.request(object);
             Result result = intake instanceof Intake.Accepted accepted
                     ? new Answered(PolicyDispatcher.dispatch(accepted.request(), set, world), accepted.strict())
                     : new Undecodable(((Intake.Rejected) intake).refused().message());
-            outcomes.add(new Outcome(object, result));
-        }
-        return new Report(inputs, policies, List.copyOf(outcomes));
+            return new Outcome(object, result);
+        });
+        return new Report(inputs, policies, outcomes);
     }
 
     /**

@@ -22,6 +22,7 @@ public final class PolicyDispatcher {
     private final World world;
     private final VersionedObjects objects;
     private ResponseBuilder response;
+    private Detail detail = Detail.COSTS;
     private final Unknowns unknowns = new Unknowns();
     private final Object namespaceObject;
     private final @Nullable AuthorizerVariables authorizer;
@@ -31,21 +32,19 @@ public final class PolicyDispatcher {
     /**
      * Who wants to know.
      *
-     * @param detail how much
      * @param observed the same request, of which something may be known already
      * @param observer told of every validation that denies
      * @param judged told of every policy that was evaluated
      */
     private record Audience(
-            Detail detail,
             @Nullable Observation observed,
             @Nullable Consumer<FailedValidation> observer,
             @Nullable Consumer<JudgedPolicy> judged) {
 
-        static final Audience NOBODY = new Audience(Detail.COSTS, null, null, null);
+        static final Audience NOBODY = new Audience(null, null, null);
 
         static Audience of(Consumer<FailedValidation> observer) {
-            return new Audience(Detail.COSTS, null, observer, null);
+            return new Audience(null, observer, null);
         }
     }
 
@@ -79,13 +78,13 @@ public final class PolicyDispatcher {
     }
 
     /**
-     * The same about a request that others look at, too, for those who want to know no more than that.
+     * The same about a request that others look at, too.
      *
      * @param observer told of every validation that denies; null for nobody
      */
     public static PolicyDispatcher of(
-            Observation observed, World world, Detail detail, @Nullable Consumer<FailedValidation> observer) {
-        return new PolicyDispatcher(observed.request(), world, new Audience(detail, observed, observer, null));
+            Observation observed, World world, @Nullable Consumer<FailedValidation> observer) {
+        return new PolicyDispatcher(observed.request(), world, new Audience(observed, observer, null));
     }
 
     /** The same, and says what fails with all that it read. */
@@ -110,11 +109,17 @@ public final class PolicyDispatcher {
      */
     public static AdmissionResponse explain(
             AdmissionRequest request, PolicySet policies, World world, Consumer<JudgedPolicy> judged) {
-        return new PolicyDispatcher(request, world, new Audience(Detail.COSTS, null, null, judged)).dispatch(policies);
+        return new PolicyDispatcher(request, world, new Audience(null, null, judged)).dispatch(policies);
     }
 
     /** What a server with these policies would answer. */
     public AdmissionResponse dispatch(PolicySet policies) {
+        return dispatch(policies, Detail.COSTS);
+    }
+
+    /** The same for who wants to know no more than that. */
+    public AdmissionResponse dispatch(PolicySet policies, Detail wanted) {
+        detail = wanted;
         for (PolicyBindings policy : policies.bound()) {
             ask(policy);
         }
@@ -277,7 +282,7 @@ public final class PolicyDispatcher {
         EvaluationScope scope = scope(verdicts.policy(), bound);
         RequestView conditionsRequest = conditionsRequest(bound, matched);
         String name = param.isPresent() ? paramName(param.get()) : "";
-        Verdicts verdict = new PolicyValidator(verdicts.policy(), scope, audience.detail()).validate(conditionsRequest);
+        Verdicts verdict = new PolicyValidator(verdicts.policy(), scope, detail).validate(conditionsRequest);
         Consumer<FailedValidation> observer = audience.observer();
         if (observer != null) {
             verdict.decisions()

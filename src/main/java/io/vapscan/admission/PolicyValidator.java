@@ -6,6 +6,7 @@ import io.vapscan.policy.Validation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one policy with one param against one request: match conditions, validations, messages, audit annotations ({@code
@@ -66,16 +67,24 @@ final class PolicyValidator {
                 messageCosts.total());
     }
 
-    /** All of them are evaluated, for what they cost counts, unless nobody reads them and they cannot use up the budget. */
+    /** All of them are evaluated, for what they cost counts; only those that somebody reads where all cannot use up the budget. */
     private ExpressionRun messages(ExpressionRun run) {
         if (!run.isWhole()) {
             return messages(Allowance.of(Budget.EVALUATION));
         }
-        MessageBound bound = detail == Detail.OUTCOMES ? policy.messageBoundIfAskedOften() : null;
-        return bound != null && bound.isWithin(scope.bound(), run.allowance().left())
-                ? new ExpressionRun(
-                        Arrays.asList(new ExpressionResult[policy.messages().size()]), run.allowance())
-                : messages(run.allowance());
+        MessageBound bound = detail == Detail.COSTS ? null : policy.messageBoundIfAskedOften();
+        if (bound == null || !bound.isWithin(scope.bound(), run.allowance().left())) {
+            return messages(run.allowance());
+        }
+        @Nullable
+        CompiledExpression[] read = new CompiledExpression[policy.messages().size()];
+        for (int i = 0; i < read.length && detail == Detail.MESSAGES; i++) {
+            ExpressionResult result = run.results().get(i);
+            read[i] = result == null || Boolean.TRUE.equals(result.value())
+                    ? null
+                    : policy.messages().get(i);
+        }
+        return ExpressionEvaluator.run(Arrays.asList(read), scope.withoutAuthorizer(), run.allowance());
     }
 
     private ExpressionRun messages(Allowance allowance) {

@@ -3,7 +3,7 @@ package io.vapscan.cli;
 import io.vapscan.object.Lists;
 import io.vapscan.report.ReportFormat;
 import io.vapscan.scan.ControlReport;
-import io.vapscan.scan.Judging;
+import io.vapscan.scan.Depth;
 import io.vapscan.scan.ScanReport;
 import io.vapscan.scan.Severity;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class OutputFlags {
 
     /** The report with only those controls that are to be shown, and a note of how many are not. */
     ScanReport shown(ScanReport report) {
-        if (least == null && most == null) {
+        if (!hidesControls()) {
             return report;
         }
         Severity from = least == null ? Severity.UNKNOWN : GateFlags.severity("--min-severity", least);
@@ -106,11 +106,11 @@ final class OutputFlags {
                 || Lists.any(formats(), ReportFormat::needsTrees);
     }
 
-    /** How far the formats need failures explained, which takes longer than verdicts. */
-    Judging.Depth depth() {
-        Judging.Depth depth = evidence ? Judging.Depth.FIXES : Judging.Depth.OUTCOMES;
+    /** How much has to be found out for all that is shown. */
+    Depth depth() {
+        Depth depth = evidence ? Depth.FIXES : Depth.OUTCOMES;
         for (ReportFormat format : formats()) {
-            depth = format.depth().compareTo(depth) > 0 ? format.depth() : depth;
+            depth = depth.and(format.depth());
         }
         return depth;
     }
@@ -121,5 +121,10 @@ final class OutputFlags {
             ReportFormat.named(name.strip()).ifPresent(named::add);
         }
         return named;
+    }
+
+    /** Whether controls may be judged and not shown. */
+    boolean hidesControls() {
+        return least != null || most != null;
     }
 }

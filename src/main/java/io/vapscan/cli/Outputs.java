@@ -45,12 +45,6 @@ final class Outputs {
         this.console = console;
     }
 
-    /** Makes the answer that {@code -f admission} prints; only called when it is asked for. */
-    @FunctionalInterface
-    interface AdmissionText {
-        String make() throws IOException;
-    }
-
     static Outputs of(OutputFlags flags, int threads, Console console) {
         List<ReportFormat> formats = new ArrayList<>();
         boolean admission = false;
@@ -138,33 +132,32 @@ final class Outputs {
         return free || lines ? console : console.withErrorsOnly();
     }
 
-    void write(ScanReport report, AdmissionText answers, RunInfo run) throws IOException {
+    /**
+     * Writes all that is asked for.
+     *
+     * @param answers writes what {@code -f admission} prints; only called when that is asked for
+     */
+    void write(ScanReport report, OutputFile.Content answers, RunInfo run) throws IOException {
+        Style style = style(Formats.isStandard(file));
         try (OutputFile files = new OutputFile()) {
-            write(report, answers, run, files);
+            for (ReportFormat format : formats) {
+                write(out -> format.writer(run, style).write(report, out), format.extension(), files);
+            }
+            if (admission) {
+                write(answers, ADMISSION_EXTENSION, files);
+            }
             files.finish();
         }
     }
 
-    private void write(ScanReport report, AdmissionText answers, RunInfo run, OutputFile files) throws IOException {
-        for (ReportFormat format : formats) {
-            if (file == null || file.equals("-")) {
-                // A print stream would take a lock and encode for each piece of text.
-                Writer out = new Utf8Writer(console.out());
-                format.writer(run, style(true)).write(report, out);
-                out.flush();
-            } else {
-                files.add(
-                        path(file, format.extension()),
-                        out -> format.writer(run, style(false)).write(report, out));
-            }
-        }
-        if (admission) {
-            if (file == null || file.equals("-")) {
-                console.write(null, answers.make());
-            } else {
-                String text = answers.make();
-                files.add(path(file, ADMISSION_EXTENSION), out -> out.append(text));
-            }
+    private void write(OutputFile.Content content, String extension, OutputFile files) throws IOException {
+        if (file == null || file.equals("-")) {
+            // A print stream would take a lock and encode for each piece of text.
+            Writer out = new Utf8Writer(console.out());
+            content.writeTo(out);
+            out.flush();
+        } else {
+            files.add(path(file, extension), content);
         }
     }
 

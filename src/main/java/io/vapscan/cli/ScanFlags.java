@@ -1,5 +1,6 @@
 package io.vapscan.cli;
 
+import io.vapscan.scan.Depth;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -59,5 +60,15 @@ final class ScanFlags extends JudgeFlags {
             case "m" -> Duration.ofMinutes(number);
             default -> Duration.ofHours(number);
         };
+    }
+
+    /** How much has to be found out for all who read the report: formats, the comparison with a baseline, and fixing. */
+    Depth depth() {
+        Depth depth = triage.baseline == null ? output.depth() : output.depth().and(Depth.MESSAGES);
+        // Which findings are the first to be shown is not known while they are judged.
+        boolean hides = output.hidesControls() || !triage.exceptions.isEmpty();
+        return fix.fix || (hides && depth.explanation() == Depth.Explanation.SOME_FIXES)
+                ? depth.and(Depth.FIXES)
+                : depth;
     }
 }

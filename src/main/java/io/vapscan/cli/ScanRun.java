@@ -81,11 +81,7 @@ final class ScanRun {
         this.sought = flags.filter.namesKinds() ? KindsSought.of(flags.filter) : null;
         this.request = RequestSource.of(flags.request, console);
         this.judging = new Judging(
-                request.options(),
-                request.defaultNamespace(),
-                request.written(),
-                flags.output.verbose,
-                flags.fix.fix ? Judging.Depth.FIXES : flags.output.depth());
+                request.options(), request.defaultNamespace(), request.written(), flags.output.verbose, flags.depth());
         this.workload = target.kind() == ScanTarget.Kind.WORKLOAD
                 ? Workload.of(target.names().get(0))
                 : null;
@@ -236,8 +232,8 @@ final class ScanRun {
         return flags.fix.fix || flags.output.needsTrees() ? object -> true : flags.triage::needsTree;
     }
 
-    /** What a server would answer, object by object. */
-    String admission() {
+    /** Writes what a server would answer, object by object. */
+    void admission(Appendable out) throws IOException {
         ScanPlan made = Objects.requireNonNull(planning.last());
         if (made.policies() instanceof ScanPlan.Written written
                 && !written.gatekeeper().isEmpty()) {
@@ -251,7 +247,7 @@ final class ScanRun {
                 new AdmissionScan.Inputs(made.everything(), trees, judging.request(), judging.written());
         AdmissionScan.Report answers = AdmissionScan.run(inputs, flags.request.compilers());
         refused.addAll(made.refused(answers.policies().refusals()));
-        return AdmissionReport.text(answers);
+        AdmissionReport.write(answers, workers.jobs(), out);
     }
 
     /** Policies and bindings that the server that {@link #admission} asked would not store. */

@@ -12,6 +12,7 @@ import io.vapscan.object.Sha256;
 import io.vapscan.policy.ParamKind;
 import io.vapscan.policy.ValidatingAdmissionPolicy;
 import io.vapscan.scan.BundlePlan;
+import io.vapscan.scan.Depth;
 import io.vapscan.scan.Judge;
 import io.vapscan.scan.Judging;
 import io.vapscan.scan.OwnPlan;
@@ -172,8 +173,7 @@ public final class FleetPolicies implements Serializable {
 
     /** How objects are judged: as if each was created, as a scan does. */
     Judging judging() {
-        return new Judging(
-                RequestOptions.CREATE, "", written, false, paths ? Judging.Depth.FIXES : Judging.Depth.VERDICTS);
+        return new Judging(RequestOptions.CREATE, "", written, false, paths ? Depth.ALL : Depth.COSTS);
     }
 
     private PlanPolicies compiled(boolean authorizerKnown) {

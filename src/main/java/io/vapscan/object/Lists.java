@@ -1,5 +1,6 @@
 package io.vapscan.object;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -55,5 +56,20 @@ public final class Lists {
             count += wanted.test(one) ? 1 : 0;
         }
         return count;
+    }
+
+    /** What the function makes of each, made anew whenever it is looked at: for what is too much to be held. */
+    public static <T, R> List<R> viewed(List<T> all, Function<T, R> function) {
+        return new AbstractList<>() {
+            @Override
+            public R get(int index) {
+                return function.apply(all.get(index));
+            }
+
+            @Override
+            public int size() {
+                return all.size();
+            }
+        };
     }
 }

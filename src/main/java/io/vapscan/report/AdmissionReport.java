@@ -7,11 +7,15 @@ import io.vapscan.admission.Denial;
 import io.vapscan.admission.Operation;
 import io.vapscan.object.Fields;
 import io.vapscan.object.JsonText;
+import io.vapscan.object.Lists;
 import io.vapscan.object.Metadata;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** {@code -f admission}: what a server would answer, object by object, as indented JSON. */
 public final class AdmissionReport {
@@ -21,6 +25,23 @@ public final class AdmissionReport {
     /** The report's text, a newline at its end. */
     public static String text(AdmissionScan.Report report) {
         return JsonText.indented(tree(report)) + "\n";
+    }
+
+    /** Writes the same text without holding it; so many threads judge objects and make their part of it. */
+    public static void write(AdmissionScan.Report report, int threads, Appendable out) throws IOException {
+        List<Map<String, Object>> outcomes = outcomes(report);
+        List<Integer> indexes = IntStream.range(0, outcomes.size()).boxed().toList();
+        Map<String, Object> tree = tree(report);
+        tree.put("outcomes", (JsonText.Written) (form, depth, into) -> {
+            List<Ahead.Piece> pieces =
+                    Lists.viewed(indexes, i -> text -> JsonText.appendFurther(outcomes.get(i), form, depth, text));
+            Iterator<Ahead.Piece> each = pieces.iterator();
+            boolean any = FindingElements.writeFirst(each, into);
+            new Ahead(threads).write(each, into);
+            return any;
+        });
+        JsonText.write(tree, JsonText.Form.INDENTED, out);
+        out.append('\n');
     }
 
     /** The report as a tree. */
@@ -40,11 +61,13 @@ public final class AdmissionReport {
         if (!compileErrors.isEmpty()) {
             out.put("compileErrors", compileErrors);
         }
-        Operation operation = report.inputs().options().operation();
-        out.put(
-                "outcomes",
-                report.outcomes().stream().map(o -> outcome(o, operation)).toList());
+        out.put("outcomes", outcomes(report));
         return out;
+    }
+
+    private static List<Map<String, Object>> outcomes(AdmissionScan.Report report) {
+        Operation operation = report.inputs().options().operation();
+        return Lists.viewed(report.outcomes(), outcome -> outcome(outcome, operation));
     }
 
     private static Map<String, Object> outcome(AdmissionScan.Outcome outcome, Operation operation) {

@@ -4,6 +4,7 @@ import io.vapscan.object.JsonText;
 import io.vapscan.scan.ControlReport;
 import io.vapscan.scan.RuleResponse;
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -51,6 +52,13 @@ final class FindingElements implements JsonText.Written {
                     Supplier<Object> tree = maker.begin(control, response);
                     return text -> JsonText.appendFurther(tree.get(), form, depth, text);
                 }));
+        boolean any = writeFirst(pieces, out);
+        new Ahead(threads).writeEach(pieces, out);
+        return any;
+    }
+
+    /** Writes the first of an array's elements; whether there is any. */
+    static boolean writeFirst(Iterator<Ahead.Piece> pieces, Appendable out) throws IOException {
         if (!pieces.hasNext()) {
             return false;
         }
@@ -59,7 +67,6 @@ final class FindingElements implements JsonText.Written {
         first.write(text);
         // A comma stands before each but the first.
         out.append(text.substring(1));
-        new Ahead(threads).writeEach(pieces, out);
         return true;
     }
 }

@@ -1,7 +1,7 @@
 package io.vapscan.report;
 
 import io.vapscan.object.Lists;
-import io.vapscan.scan.Judging;
+import io.vapscan.scan.Depth;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -55,13 +55,16 @@ public enum ReportFormat {
         return extension;
     }
 
-    /** How far it needs failures explained, which takes longer than verdicts, when nobody asks for more. */
-    public Judging.Depth depth() {
+    /** How much has to be found out for all that it shows. */
+    public Depth depth() {
         return switch (this) {
-            case PROMETHEUS -> Judging.Depth.OUTCOMES;
-            case PRETTY -> Judging.Depth.SOME_PLACES;
-            case MARKDOWN, CSV, JUNIT, GITHUB, POLICY_REPORT, OPEN_REPORTS, GITLAB_CODE_QUALITY -> Judging.Depth.PLACES;
-            case JSON, YAML, SARIF, HTML, GITLAB_SAST -> Judging.Depth.FIXES;
+            case PROMETHEUS -> Depth.OUTCOMES;
+            case PRETTY -> Depth.SOME_PLACES;
+            case MARKDOWN, JUNIT, GITHUB, POLICY_REPORT, OPEN_REPORTS, GITLAB_SAST, GITLAB_CODE_QUALITY -> Depth.PLACES;
+            case CSV -> Depth.PLACES.and(Depth.COSTS);
+            case SARIF -> Depth.SOME_FIXES;
+            case HTML -> Depth.FIXES;
+            case JSON, YAML -> Depth.ALL;
         };
     }
 

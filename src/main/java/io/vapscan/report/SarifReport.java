@@ -28,7 +28,7 @@ public final class SarifReport implements ReportWriter {
     @Override
     public void write(ScanReport report, Appendable out) throws IOException {
         Places places = Places.of(report, run.files());
-        SarifFixes fixes = new SarifFixes(places);
+        SarifFixes fixes = new SarifFixes(report, places);
         List<Object> rules = new ArrayList<>();
         report.controls().forEach(control -> rules.add(rule(control.control())));
         FindingElements results =

@@ -30,6 +30,7 @@ final class Batch {
      * @param segment its objects that are to be judged, and what they came to
      * @param firstOrdinal the number that its objects were counted from
      * @param count how many objects it has, those included that are not to be judged
+     * @param fixed how many of their findings have a fix and a place
      * @param documents how many documents it has
      * @param continues whether they come after others of the same file
      * @param remarks what there is to say of what was read
@@ -41,6 +42,7 @@ final class Batch {
             Segment segment,
             int firstOrdinal,
             int count,
+            int fixed,
             int documents,
             boolean continues,
             Remarks remarks,
@@ -124,6 +126,7 @@ final class Batch {
                 Segment.of(rows, court.packed(rows)),
                 firstOrdinal,
                 count,
+                location.fixed(),
                 read.part().count(),
                 read.continues(),
                 new Remarks(input.unreadable(), input.notices(), input.passedOver(), read.unread()),

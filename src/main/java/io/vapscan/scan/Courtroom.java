@@ -60,6 +60,11 @@ final class Courtroom {
         return judge.judge(object, location);
     }
 
+    /** See {@link Judge#fixedBefore}. */
+    void fixedBefore(int findings) {
+        judge.fixedBefore(findings);
+    }
+
     /** Rows as they are kept in the report. */
     Rows packed(OpenRows rows) {
         return PackedRows.pack(rows, packing);

@@ -67,13 +67,24 @@ final class Hearing {
 
     /** Asks some policies. */
     Results judge(PolicyGroup group) {
+        return judge(group, terms.detail);
+    }
+
+    /**
+     * The same for what is to become a precedent. Its cost tells whether requests with longer texts stay within the budget, so the messages
+     * of validations that pass count, too; where no message is asked for, an allowance sees to that.
+     */
+    Results judgeForOthers(PolicyGroup group) {
+        return judge(group, terms.detail == Detail.OUTCOMES ? Detail.OUTCOMES : Detail.COSTS);
+    }
+
+    private Results judge(PolicyGroup group, Detail detail) {
         PolicyDispatcher asked = dispatcher;
         if (asked == null) {
-            asked = PolicyDispatcher.of(
-                    observation, terms.world, terms.detail, failures == null ? null : failures::add);
+            asked = PolicyDispatcher.of(observation, terms.world, failures == null ? null : failures::add);
             dispatcher = asked;
         }
-        AdmissionResponse response = asked.dispatch(group.policies());
+        AdmissionResponse response = asked.dispatch(group.policies(), detail);
         Responses responses = new Responses(response, terms.actions, null, terms.detail == Detail.COSTS);
         long cost = 0;
         for (PolicyEvaluation evaluation : response.evaluations()) {

@@ -7,12 +7,14 @@ import io.vapscan.admission.Intake;
 import io.vapscan.admission.RequestFactory;
 import io.vapscan.admission.Resemblances;
 import io.vapscan.admission.World;
+import io.vapscan.object.Lists;
 import io.vapscan.remedy.Court;
 import io.vapscan.remedy.Failing;
 import io.vapscan.remedy.FamiliarRemedies;
 import io.vapscan.remedy.Parts;
 import io.vapscan.remedy.Remedies;
 import io.vapscan.remedy.Remedy;
+import io.vapscan.scan.Depth.Explanation;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +23,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Judges one object after another by a plan's policies in one world; any number of threads may share it. */
@@ -44,6 +48,7 @@ public final class Judge {
     private final FamiliarRemedies familiar;
     private final Map<Remedy, Paths> paths = new ConcurrentHashMap<>();
     private final AtomicInteger explained = new AtomicInteger();
+    private final AtomicLong fixed = new AtomicLong();
 
     private Judge(ScanPlan plan, PlanPolicies policies, World world, Judging judging) {
         this.policies = policies;
@@ -137,9 +142,9 @@ public final class Judge {
             return results;
         }
         Failing known = Failing.of(List.copyOf(failing), failures);
-        Map<String, Remedy> remedies = judging.depth() == Judging.Depth.FIXES
-                ? familiar.of(object.object(), accepted, known)
-                : familiar.places(object.object(), accepted, known);
+        Map<String, Remedy> remedies = asFarAsAsked(
+                () -> familiar.places(object.object(), accepted, known),
+                () -> familiar.of(object.object(), accepted, known));
         @Nullable RuleResult[] explained = results.toArray(new RuleResult[0]);
         for (int i = 0; i < explained.length; i++) {
             RuleResult result = explained[i];
@@ -174,10 +179,8 @@ public final class Judge {
 
     /** Whether it is said by which fields that object fails; of others no place is known. */
     private boolean isExplained(ScannedObject object) {
-        Judging.Depth depth = judging.depth();
-        return depth != Judging.Depth.OUTCOMES
-                && depth != Judging.Depth.VERDICTS
-                && (depth != Judging.Depth.SOME_PLACES || object.ordinal() < SOME);
+        Explanation explanation = judging.depth().explanation();
+        return explanation != Explanation.NONE && (explanation != Explanation.SOME_PLACES || object.ordinal() < SOME);
     }
 
     private @Nullable Map<String, Remedy> remedies(ScannedObject object, Court court, Court.Outcome outcome) {
@@ -185,8 +188,26 @@ public final class Judge {
             return null;
         }
         Remedies remedies = new Remedies(court);
-        return judging.depth() == Judging.Depth.FIXES
-                ? remedies.of(object.object(), outcome)
-                : remedies.places(object.object(), outcome);
+        return asFarAsAsked(
+                () -> remedies.places(object.object(), outcome), () -> remedies.of(object.object(), outcome));
+    }
+
+    private Map<String, Remedy> asFarAsAsked(
+            Supplier<Map<String, Remedy>> places, Supplier<Map<String, Remedy>> fixes) {
+        Explanation explanation = judging.depth().explanation();
+        if (explanation != Explanation.SOME_FIXES) {
+            return explanation == Explanation.FIXES ? fixes.get() : places.get();
+        }
+        if (fixed.get() < Depth.FIRST_FIXES) {
+            return fixes.get();
+        }
+        Map<String, Remedy> found = places.get();
+        // A finding that no field decided stands where its fix is.
+        return Lists.any(found.values(), remedy -> remedy.failed().isEmpty()) ? fixes.get() : found;
+    }
+
+    /** Notes that so many more findings have a fix and a place, of objects before all those that are yet to be judged. */
+    void fixedBefore(int findings) {
+        fixed.addAndGet(findings);
     }
 }

@@ -20,6 +20,8 @@ final class Location {
     /** Of one object: many policies fail for the same field. */
     private final Map<String, Position> found = new HashMap<>();
 
+    private int fixed;
+
     Location(FieldPlaces places) {
         this.places = places;
     }
@@ -41,6 +43,11 @@ final class Location {
         return answered.with(results);
     }
 
+    /** How many of the findings that were given a place have a fix. */
+    int fixed() {
+        return fixed;
+    }
+
     private static boolean isWanted(@Nullable RuleResult result) {
         return result != null
                 && result.status() != RuleStatus.PASSED
@@ -49,6 +56,7 @@ final class Location {
 
     private RuleResult located(RuleResult result, Positions positions) {
         Paths paths = result.paths();
+        fixed += paths.hasFix() ? 1 : 0;
         List<Integer> lines = new ArrayList<>(paths.failed().size());
         Position first = null;
         for (String path : paths.failed()) {

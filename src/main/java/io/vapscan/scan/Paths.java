@@ -62,6 +62,11 @@ public record Paths(
         return new Paths(failed, review, delete, fix, evidence, unexplained, place);
     }
 
+    /** Whether a change is known that helps. */
+    public boolean hasFix() {
+        return !fix.isEmpty() || !delete.isEmpty();
+    }
+
     /** The path that says most precisely where a reader has to look; empty where none is known. */
     public String first() {
         String path = first(failed, first(delete, first(review, "")));

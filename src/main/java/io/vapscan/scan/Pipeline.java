@@ -52,7 +52,7 @@ final class Pipeline {
         Courtroom open = opening.open();
         while (batches.hasNext() && workers.stopped() == null) {
             Supplier<Batch> next = handOut();
-            fold.add(workers.here(() -> judged(next.get(), open)));
+            takeBack(workers.here(() -> judged(next.get(), open)), open);
         }
         return open;
     }
@@ -70,10 +70,15 @@ final class Pipeline {
         }
         fill(open);
         while (!window.isEmpty()) {
-            fold.add(workers.result(window.remove()));
+            takeBack(workers.result(window.remove()), open);
             fill(open);
         }
         return open;
+    }
+
+    private void takeBack(Batch.Outcome next, Courtroom open) {
+        fold.add(next);
+        open.fixedBefore(next.fixed());
     }
 
     private void fill(Courtroom open) {

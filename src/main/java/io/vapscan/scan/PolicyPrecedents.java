@@ -108,7 +108,7 @@ final class PolicyPrecedents {
         successes.missed();
         Fingerprint kept =
                 fingerprint != null && precedent == null && precedents.mayKeep(fingerprint) ? fingerprint.kept() : null;
-        Hearing.Results own = hearing.judge(group);
+        Hearing.Results own = kept == null || kept.hasTexts() ? hearing.judge(group) : hearing.judgeForOthers(group);
         into.take(group, own);
         unknown.addAll(own.unknown());
         if (kept != null && !Thread.currentThread().isInterrupted()) {
@@ -148,7 +148,7 @@ final class PolicyPrecedents {
         }
         Hearing hidden = hearing.about(resemblance.hidden(hearing.observation()));
         Precedent precedent =
-                Precedent.of(hidden.judge(group), hidden.observation().costs());
+                Precedent.of(hidden.judgeForOthers(group), hidden.observation().costs());
         if (Thread.currentThread().isInterrupted()) {
             return Precedent.NONE;
         }

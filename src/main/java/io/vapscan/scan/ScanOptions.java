@@ -15,6 +15,6 @@ public record ScanOptions(
 
     /** How many of the first objects are judged otherwise than those after them. */
     int special() {
-        return judging.depth() == Judging.Depth.SOME_PLACES ? Judge.SOME : 0;
+        return judging.depth().explanation() == Depth.Explanation.SOME_PLACES ? Judge.SOME : 0;
     }
 }

@@ -3,6 +3,7 @@ package io.vapscan.serve;
 import io.vapscan.admission.RequestOptions;
 import io.vapscan.admission.World;
 import io.vapscan.scan.CompiledPlan;
+import io.vapscan.scan.Depth;
 import io.vapscan.scan.Judging;
 import java.time.Instant;
 
@@ -27,7 +28,7 @@ public record InForce(CompiledPlan plan, World world, String namespace, boolean 
         return plan.policySet().policies().size();
     }
 
-    Judging judging(boolean verbose, Judging.Depth depth) {
+    Judging judging(boolean verbose, Depth depth) {
         return new Judging(RequestOptions.CREATE, namespace, written, verbose, depth);
     }
 }

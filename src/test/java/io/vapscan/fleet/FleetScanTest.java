@@ -17,6 +17,7 @@ import io.vapscan.object.JsonText;
 import io.vapscan.scan.BundlePlan;
 import io.vapscan.scan.CompiledPlan;
 import io.vapscan.scan.ControlReport;
+import io.vapscan.scan.Depth;
 import io.vapscan.scan.Judging;
 import io.vapscan.scan.RuleResponse;
 import io.vapscan.scan.Scan;
@@ -95,7 +96,7 @@ class FleetScanTest {
 
     private static List<String> scanned(ScanInput input) throws IOException {
         BundlePlan plan = new BundlePlan(Bundle.embedded(), true, Optional.empty());
-        Judging judging = new Judging(RequestOptions.CREATE, "", false, false, Judging.Depth.FIXES);
+        Judging judging = new Judging(RequestOptions.CREATE, "", false, false, Depth.ALL);
         List<String> lines = new ArrayList<>();
         try (Workers workers = new Workers(1)) {
             ScanReport report = new Scan(CompiledPlan.of(plan.everything(), workers), judging, workers)

@@ -18,15 +18,21 @@ final class ByThemselves {
 
     private ByThemselves() {}
 
+    /** Each detail, and each kind of explanation with and without costs. */
+    static List<Depth> depths() {
+        return List.of(
+                Depth.OUTCOMES, Depth.COSTS, Depth.SOME_PLACES, Depth.PLACES.and(Depth.COSTS), Depth.FIXES, Depth.ALL);
+    }
+
     /** Judges in all depths. */
     static void assertSame(ScanPlan plan, List<Map<String, Object>> objects) {
-        for (Judging.Depth depth : Judging.Depth.values()) {
+        for (Depth depth : depths()) {
             assertSame(plan, objects, depth);
         }
     }
 
     /** Judges in one depth; what came by precedents is returned. */
-    static ScanReport assertSame(ScanPlan plan, List<Map<String, Object>> trees, Judging.Depth depth) {
+    static ScanReport assertSame(ScanPlan plan, List<Map<String, Object>> trees, Depth depth) {
         List<Parsed> parsed = new ArrayList<>();
         trees.forEach(tree ->
                 parsed.add(new Document(new Source("test.yaml", parsed.size(), new Position(1, 1)), tree, List.of())));
@@ -72,8 +78,7 @@ final class ByThemselves {
                 0);
     }
 
-    private static ScanReport run(
-            ScanPlan plan, ScanInput input, boolean verbose, Judging.Depth depth, Workers workers) {
+    private static ScanReport run(ScanPlan plan, ScanInput input, boolean verbose, Depth depth, Workers workers) {
         Judging judging = new Judging(RequestOptions.CREATE, "", false, verbose, depth);
         return new Scan(CompiledPlan.of(plan, workers), judging, workers)
                 .run(input, input.objects(), FieldPlaces.NONE, () -> {});

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages of objects that are judged by precedents have the words that they have by themselves, at the same cost. */
@@ -64,8 +64,8 @@ class PrecedentWordsTest {
 
     /** Where messages use up the budget, no validation passes, whether anybody reads them or not. */
     @ParameterizedTest
-    @EnumSource
-    void messagesThatCostTooMuch(Judging.Depth depth) {
+    @MethodSource("io.vapscan.scan.ByThemselves#depths")
+    void messagesThatCostTooMuch(Depth depth) {
         String all = "object.data.items.all(a, object.data.items.all(b, object.data.items.all(c, a + b + c != '')))";
         ScanPlan plan = Things.plan(Things.policy("one") + "  validations:\n"
                 + ("  - {expression: 'object.data.a != null', messageExpression: \"string(" + all + ")\"}\n")
@@ -87,5 +87,18 @@ class PrecedentWordsTest {
                         .get(11)
                         .message())
                 .startsWith("failed messageExpression: ");
+    }
+
+    @Test
+    void aMessageThatSoundsLikeAConfigurationErrorIsNone() {
+        ScanPlan plan = Things.plan(
+                Things.policy("one") + "  validations: [{expression: 'false', message: failed to configure probes}]\n");
+        RuleResponse response = ByThemselves.assertSame(plan, List.of(things.object()), Depth.MESSAGES)
+                .controls()
+                .get(0)
+                .responses()
+                .get(0);
+        assertThat(response.violations()).extracting(Violation::message).containsExactly("failed to configure probes");
+        assertThat(response.errors()).isEmpty();
     }
 }

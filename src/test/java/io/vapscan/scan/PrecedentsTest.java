@@ -28,8 +28,9 @@ class PrecedentsTest {
                 objects.add(things.changed(object, 0.04));
             }
         }
-        ByThemselves.assertSame(bundle.everything(), objects, Judging.Depth.VERDICTS);
-        ByThemselves.assertSame(bundle.everything(), objects, Judging.Depth.OUTCOMES);
+        ByThemselves.assertSame(bundle.everything(), objects, Depth.COSTS);
+        ByThemselves.assertSame(bundle.everything(), objects, Depth.MESSAGES);
+        ByThemselves.assertSame(bundle.everything(), objects, Depth.OUTCOMES);
     }
 
     @ParameterizedTest

@@ -63,7 +63,7 @@ class StreamedScanTest {
         return OwnPlan.of(new ManifestReader().read("p.yaml", text.getBytes(StandardCharsets.UTF_8)), List.of());
     }
 
-    private ScanReport[] both(ScanPlan plan, List<Map<String, Object>> foreign, Judging.Depth depth, int jobs)
+    private ScanReport[] both(ScanPlan plan, List<Map<String, Object>> foreign, Depth depth, int jobs)
             throws IOException {
         Judging judging = new Judging(RequestOptions.CREATE, "", false, true, depth);
         try (Workers workers = new Workers(jobs)) {
@@ -110,7 +110,7 @@ class StreamedScanTest {
         }
     }
 
-    private void assertSame(ScanPlan plan, List<Map<String, Object>> foreign, Judging.Depth depth, int jobs)
+    private void assertSame(ScanPlan plan, List<Map<String, Object>> foreign, Depth depth, int jobs)
             throws IOException {
         ScanReport[] both = both(plan, foreign, depth, jobs);
         List<String> expected = ReportLines.of(both[0]);
@@ -126,7 +126,7 @@ class StreamedScanTest {
     @ValueSource(ints = {1, 2, 3})
     void byTheBundle(int jobs) throws IOException {
         BundlePlan plan = new BundlePlan(Bundle.embedded(), true, Optional.empty(), false);
-        for (Judging.Depth depth : Set.of(Judging.Depth.VERDICTS, Judging.Depth.SOME_PLACES)) {
+        for (Depth depth : Set.of(Depth.COSTS, Depth.SOME_PLACES)) {
             assertSame(plan.controls(List.of("C-0057", "C-0013", "C-0016", "C-0004")), plan.support(), depth, jobs);
             assertSame(plan.controls(List.of("C-0057", "C-0034")), plan.support(), depth, jobs);
         }
@@ -136,11 +136,11 @@ class StreamedScanTest {
     void withNothingKeptInMemory() throws IOException {
         budget = 0;
         BundlePlan plan = new BundlePlan(Bundle.embedded(), true, Optional.empty(), false);
-        assertSame(plan.controls(List.of("C-0057", "C-0013", "C-0016")), plan.support(), Judging.Depth.FIXES, 2);
+        assertSame(plan.controls(List.of("C-0057", "C-0013", "C-0016")), plan.support(), Depth.ALL, 2);
         assertSame(
                 own("paramKind: {apiVersion: v1, kind: ConfigMap}", "", "params.data.ok == object.metadata.name"),
                 List.of(),
-                Judging.Depth.PLACES,
+                Depth.PLACES,
                 2);
     }
 
@@ -158,21 +158,21 @@ class StreamedScanTest {
                 own("paramKind: {apiVersion: v1, kind: ConfigMap}", "", "params.data.ok == object.metadata.name"),
                 own("paramKind: {apiVersion: example.com/v1, kind: Thing}", "", "params.spec.size == 3"));
         for (ScanPlan plan : plans) {
-            assertSame(plan, List.of(), Judging.Depth.PLACES, jobs);
+            assertSame(plan, List.of(), Depth.PLACES, jobs);
         }
     }
 
     @Test
     void onlyThoseTreesAreKeptThatAreAskedFor() throws IOException {
         ScanPlan plan = new BundlePlan(Bundle.embedded(), true, Optional.empty()).controls(List.of("C-0057"));
-        ScanReport report = both(plan, List.of(), Judging.Depth.VERDICTS, 2)[1];
+        ScanReport report = both(plan, List.of(), Depth.COSTS, 2)[1];
         assertThat(report.objects()).isNotEmpty().noneMatch(ScannedObject::hasTree);
     }
 
     @Test
     void onlySoManyBatchesAreOnTheirWay() throws IOException {
         List<Integer> most = new ArrayList<>();
-        Judging judging = new Judging(RequestOptions.CREATE, "", false, false, Judging.Depth.VERDICTS);
+        Judging judging = new Judging(RequestOptions.CREATE, "", false, false, Depth.COSTS);
         ScanOptions options = new ScanOptions(judging, object -> true, object -> false, () -> {});
         ScanPlan plan = new BundlePlan(Bundle.embedded(), true, Optional.empty()).controls(List.of("C-0057"));
         try (Workers workers = new Workers(2)) {
@@ -211,7 +211,7 @@ class StreamedScanTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void whatIsEndedBeforeAllIsReadPassesNobody(int jobs) throws IOException {
-        Judging judging = new Judging(RequestOptions.CREATE, "", false, false, Judging.Depth.VERDICTS);
+        Judging judging = new Judging(RequestOptions.CREATE, "", false, false, Depth.COSTS);
         BundlePlan bundle = new BundlePlan(Bundle.embedded(), true, Optional.empty(), false);
         try (Workers workers = new Workers(jobs);
                 SegmentStore store = new SegmentStore(0)) {

@@ -31,7 +31,7 @@ class WorkersTest {
         }
         ScanInput input = new ScanInput(List.of("pods.yaml"), 1, parsed, List.of());
         ScanPlan plan = new BundlePlan(Bundle.embedded(), true, Optional.empty()).controls(List.of("C-0057", "C-0013"));
-        Judging judging = new Judging(RequestOptions.CREATE, "", false, false, Judging.Depth.VERDICTS);
+        Judging judging = new Judging(RequestOptions.CREATE, "", false, false, Depth.COSTS);
         try (Workers workers = new Workers(jobs)) {
             AtomicInteger judged = new AtomicInteger();
             ScanReport report = new Scan(CompiledPlan.of(plan, workers), judging, workers)
