@@ -47,10 +47,7 @@ final class PolicyVariables implements LazyFields {
 
     @Override
     public @Nullable Object field(String name) {
-        int index = variables.size() - 1;
-        while (index >= 0 && !variables.get(index).name().equals(name)) {
-            index--;
-        }
+        int index = index(name);
         if (index < 0) {
             return null;
         }
@@ -69,6 +66,18 @@ final class PolicyVariables implements LazyFields {
             bound.unknown().touch(why);
         }
         return value;
+    }
+
+    /** The place of the last variable of that name; negative where there is none. */
+    private int index(String name) {
+        int hash = name.hashCode();
+        for (int i = values.length - 1; i >= 0; i--) {
+            String own = variables.get(i).name();
+            if (own.hashCode() == hash && own.equals(name)) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     private Object evaluate(int index, CompiledVariable variable) {

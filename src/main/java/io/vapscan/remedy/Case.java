@@ -1,5 +1,6 @@
 package io.vapscan.remedy;
 
+import io.vapscan.admission.Detail;
 import io.vapscan.admission.FailedValidation;
 import io.vapscan.admission.Intake;
 import io.vapscan.admission.PolicyDispatcher;
@@ -8,7 +9,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One request before a court, which asks no policy twice about it. Not for several threads. */
@@ -36,24 +36,13 @@ final class Case {
         List<FailedValidation> failures = new ArrayList<>();
         PolicyDispatcher observed = PolicyDispatcher.of(accepted.request(), court.world(), failures::add);
         for (String policy : policies) {
-            observed.dispatch(court.only(policy, asking));
+            observed.dispatch(court.only(policy, asking), asking == Asking.ALL ? Detail.OUTCOMES : Detail.COSTS);
         }
         return failures;
     }
 
-    /** How the request stands with some policies. */
-    Stood stood(Set<String> policies, Asking asking) {
-        Map<Standing.Key, Boolean> admitted = new HashMap<>();
-        long cost = 0;
-        for (String policy : policies) {
-            Stood one = stood(policy, asking);
-            admitted.putAll(one.standing().admitted());
-            cost += one.cost();
-        }
-        return new Stood(new Standing(admitted), cost);
-    }
-
-    private Stood stood(String policy, Asking asking) {
+    /** How the request stands with a policy. */
+    Stood stood(String policy, Asking asking) {
         Map<String, Stood> own = stood.computeIfAbsent(asking, a -> new HashMap<>());
         Stood known = own.get(policy);
         if (known == null) {

@@ -21,12 +21,9 @@ final class Difference {
     }
 
     private void compare(@Nullable Object before, @Nullable Object after) {
-        if (before == after) {
-            return;
-        }
         if (before instanceof Map<?, ?> old && after instanceof Map<?, ?> now) {
             old.forEach((key, value) -> step(key, value, now.get(key)));
-            now.forEach((key, value) -> step(key, old.get(key), old.containsKey(key) ? old.get(key) : value));
+            now.forEach((key, value) -> step(key, null, old.containsKey(key) ? null : value));
         } else if (before instanceof List<?> old && after instanceof List<?> now && old.size() == now.size()) {
             for (int i = 0; i < old.size(); i++) {
                 step(i, old.get(i), now.get(i));
@@ -37,6 +34,9 @@ final class Difference {
     }
 
     private void step(Object step, @Nullable Object before, @Nullable Object after) {
+        if (before == after) {
+            return;
+        }
         way.add(step instanceof Integer ? step : String.valueOf(step));
         compare(before, after);
         way.remove(way.size() - 1);

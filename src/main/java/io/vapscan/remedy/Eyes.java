@@ -43,6 +43,11 @@ final class Eyes {
 
     /** How the policies see a request. */
     Sight of(AdmissionRequest request) {
+        return new Sight(ofShape(request), request);
+    }
+
+    /** How they see all requests of its shape. */
+    ShapeEyes ofShape(AdmissionRequest request) {
         Resemblance.Shape shape = Resemblance.Shape.of(request);
         ShapeEyes known = shapes.get(shape);
         if (known == null) {
@@ -50,6 +55,6 @@ final class Eyes {
             ShapeEyes other = shapes.size() < MOST_SHAPES ? shapes.putIfAbsent(shape, known) : null;
             known = other == null ? known : other;
         }
-        return new Sight(known, request);
+        return known;
     }
 }

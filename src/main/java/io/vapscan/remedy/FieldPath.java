@@ -3,35 +3,47 @@ package io.vapscan.remedy;
 import io.vapscan.admission.Reads;
 import io.vapscan.object.FieldSyntax;
 import io.vapscan.object.Lists;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A place in an object, be there a value or not.
- *
- * @param steps field names (String) and list indexes (Integer); empty for the object itself
- */
-public record FieldPath(List<Object> steps) {
+/** A place in an object, be there a value or not. Immutable; searches look places up all the time, so it keeps its hash. */
+public final class FieldPath {
 
     /** The object itself. */
     public static final FieldPath ROOT = new FieldPath(List.of());
 
-    /** Copies the steps. */
-    public FieldPath {
-        steps = List.copyOf(steps);
+    private final Object[] steps;
+    private final int hash;
+
+    /**
+     * A place.
+     *
+     * @param steps field names (String) and list indexes (Integer); empty for the object itself
+     */
+    public FieldPath(List<Object> steps) {
+        this(steps.toArray(new Object[0]), steps.hashCode());
     }
 
-    // Written out: what a record brings of its own takes long to be linked, in a program that ends soon.
+    private FieldPath(Object[] steps, int hash) {
+        this.steps = steps;
+        this.hash = hash;
+    }
+
+    /** Its field names and list indexes; not to be changed. */
+    public List<Object> steps() {
+        return Arrays.asList(steps);
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof FieldPath path && path.steps.equals(steps);
+        return other instanceof FieldPath path && path.hash == hash && Arrays.equals(path.steps, steps);
     }
 
     @Override
     public int hashCode() {
-        return steps.hashCode();
+        return hash;
     }
 
     /** Reads what {@link #toString} writes; empty for any other text. */
@@ -50,41 +62,43 @@ public record FieldPath(List<Object> steps) {
     }
 
     private FieldPath with(Object step) {
-        List<Object> longer = new ArrayList<>(steps);
-        longer.add(step);
-        return new FieldPath(longer);
+        Object[] longer = new Object[steps.length + 1];
+        System.arraycopy(steps, 0, longer, 0, steps.length);
+        longer[steps.length] = step;
+        return new FieldPath(longer, 31 * hash + step.hashCode());
     }
 
     /** The place around this one; the object itself is around itself. */
     FieldPath parent() {
-        return steps.isEmpty() ? this : new FieldPath(steps.subList(0, steps.size() - 1));
+        Object[] fewer = Arrays.copyOf(steps, Math.max(0, steps.length - 1));
+        return new FieldPath(fewer, Arrays.hashCode(fewer));
     }
 
     /** The last field name or index, or null for the object itself. */
     @Nullable
     Object last() {
-        return steps.isEmpty() ? null : steps.get(steps.size() - 1);
+        return steps.length == 0 ? null : steps[steps.length - 1];
     }
 
     /** Whether this is in the other place, and not that place itself. */
     boolean isWithin(FieldPath other) {
-        return steps.size() > other.steps.size()
-                && steps.subList(0, other.steps.size()).equals(other.steps);
+        int common = other.steps.length;
+        return steps.length > common && Arrays.equals(steps, 0, common, other.steps, 0, common);
     }
 
     /** Whether what appears, goes or changes at any of these places may make a difference to who reads that. */
     static boolean areRead(List<FieldPath> places, Reads reads) {
-        return Lists.any(places, place -> reads.touchedBy(place.steps));
+        return Lists.any(places, place -> reads.touchedBy(place.steps()));
     }
 
     /** The value there, Java's null where there is none. */
     public @Nullable Object in(@Nullable Object object) {
-        return FieldSyntax.at(object, steps);
+        return FieldSyntax.at(object, steps());
     }
 
     /** As {@link FieldSyntax#text}. */
     @Override
     public String toString() {
-        return FieldSyntax.text(steps);
+        return FieldSyntax.text(steps());
     }
 }

@@ -41,6 +41,6 @@ final class Jury {
     ShapeEyes.Readers readers(AdmissionRequest request, List<FieldPath> changed) {
         return eyes == null
                 ? new ShapeEyes.Readers(Set.of(), court.policies().policies())
-                : eyes.of(request).eyes().readers(changed, request, court.parts());
+                : eyes.ofShape(request).readers(changed, request, court.parts());
     }
 }

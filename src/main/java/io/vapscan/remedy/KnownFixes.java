@@ -83,7 +83,7 @@ final class KnownFixes<V> {
         List<Object> key = new ArrayList<>(told);
         key.add(looked.surroundings(sight.request().object(), written));
         // What a search may take, and how much it takes, grows with the size.
-        key.add(Long.SIZE - Long.numberOfLeadingZeros(Effort.size(written)));
+        key.add(Long.SIZE - Long.numberOfLeadingZeros(sight.size(written)));
         return key;
     }
 }

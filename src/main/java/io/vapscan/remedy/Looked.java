@@ -1,5 +1,6 @@
 package io.vapscan.remedy;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class Looked {
     private record Notes(Set<String> policies, Set<FieldPath> judged, Set<FieldPath> written, Set<Held> held) {
 
         Notes() {
-            this(new TreeSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
+            this(new HashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
         }
 
         void add(Notes more) {
@@ -31,7 +32,7 @@ final class Looked {
         }
 
         Trail trail(Set<String> asked) {
-            Sum sum = new Sum(List.copyOf(asked), List.copyOf(judged), List.copyOf(written));
+            Sum sum = new Sum(List.copyOf(new TreeSet<>(asked)), List.copyOf(judged), List.copyOf(written));
             return new Trail(sum, List.copyOf(held));
         }
     }

@@ -100,6 +100,9 @@ public record Patch(List<Edit> edits) {
 
     /** Values first, then what goes: what is innermost first, and from the end of each list on, so that indexes stay true. */
     private List<Edit> inOrder() {
+        if (!Lists.any(edits, edit -> edit instanceof Edit.Remove)) {
+            return edits;
+        }
         List<Edit> ordered = new ArrayList<>(edits);
         ordered.sort(Comparator.comparing((Edit edit) -> edit instanceof Edit.Remove)
                 .thenComparing(edit ->

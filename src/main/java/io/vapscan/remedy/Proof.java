@@ -28,13 +28,25 @@ final class Proof {
     private final Map<String, Object> written;
     private final Intake.Accepted before;
     private final Map<Patch, Optional<Intake.Accepted>> requests = new HashMap<>();
-    private final Map<Asked, Optional<Standing>> verdicts = new HashMap<>();
-    private final Map<Asking, Map<Patch, Optional<Standing>>> kept = new EnumMap<>(Asking.class);
+    private final Map<Asked, Optional<Judged>> verdicts = new HashMap<>();
+    private final Map<Asking, Map<Patch, Optional<Judged>>> kept = new EnumMap<>(Asking.class);
     private final Map<Patch, Set<String>> asked = new HashMap<>();
     private final Map<Patch, Set<String>> readers = new HashMap<>();
     private @Nullable Conflicts conflicts;
 
     private record Asked(Patch patch, String policy) {}
+
+    /** A changed object that some policies were asked about. */
+    private record Judged(Case changed, Set<String> policies, Asking asking) {
+
+        Standing standing(String policy) {
+            return changed.stood(policy, asking).standing();
+        }
+
+        boolean admits(Standing.Key key) {
+            return policies.contains(key.policy()) && standing(key.policy()).admits(key);
+        }
+    }
 
     Proof(Jury jury, Map<String, Object> written, Intake.Accepted before, Effort effort, Looked looked) {
         this.jury = jury;
@@ -107,14 +119,14 @@ final class Proof {
         return holds;
     }
 
-    private static boolean admits(Optional<Standing> standing, Set<Standing.Key> wanted) {
-        return standing.isPresent() && wanted.stream().allMatch(standing.get()::admits);
+    private static boolean admits(Optional<Judged> judged, Set<Standing.Key> wanted) {
+        return judged.isPresent() && !Lists.any(wanted, key -> !judged.get().admits(key));
     }
 
-    private Optional<Standing> verdict(Patch patch, String policy) {
+    private Optional<Judged> verdict(Patch patch, String policy) {
         looked.at(patch);
         Asked asked = new Asked(patch, policy);
-        Optional<Standing> known = verdicts.get(asked);
+        Optional<Judged> known = verdicts.get(asked);
         if (known == null) {
             known = changed(patch).map(accepted -> charged(accepted, Set.of(policy), Asking.VERDICTS));
             verdicts.put(asked, known);
@@ -128,9 +140,9 @@ final class Proof {
      *
      * @return empty where something passes no more, or the object would be refused
      */
-    private Optional<Standing> kept(Patch patch, Asking asking) {
-        Map<Patch, Optional<Standing>> own = kept.computeIfAbsent(asking, a -> new HashMap<>());
-        Optional<Standing> known = own.get(patch);
+    private Optional<Judged> kept(Patch patch, Asking asking) {
+        Map<Patch, Optional<Judged>> own = kept.computeIfAbsent(asking, a -> new HashMap<>());
+        Optional<Judged> known = own.get(patch);
         if (known == null) {
             known = judged(patch, asking);
             own.put(patch, known);
@@ -138,7 +150,7 @@ final class Proof {
         return known;
     }
 
-    private Optional<Standing> judged(Patch patch, Asking asking) {
+    private Optional<Judged> judged(Patch patch, Asking asking) {
         Intake.Accepted accepted = changed(patch).orElse(null);
         if (accepted == null || !before.strict().containsAll(accepted.strict())) {
             return Optional.empty();
@@ -152,9 +164,12 @@ final class Proof {
             perhaps.addAll(touched);
             readers.put(patch, perhaps);
         }
-        Standing after = charged(accepted, touched, asking);
-        Standing standing = jury.of(before).stood(touched, Asking.ALL).standing();
-        return standing.isKeptBy(after) ? Optional.of(after) : Optional.empty();
+        Judged after = charged(accepted, touched, asking);
+        Case unchanged = jury.of(before);
+        boolean harms = Lists.any(
+                touched,
+                policy -> !unchanged.stood(policy, Asking.ALL).standing().isKeptBy(after.standing(policy)));
+        return harms ? Optional.empty() : Optional.of(after);
     }
 
     /** The policies that read any of these fields; and those that do not match this object, but might match others. */
@@ -178,10 +193,14 @@ final class Proof {
         return touched;
     }
 
-    private Standing charged(Intake.Accepted accepted, Set<String> policies, Asking asking) {
-        Stood stood = jury.of(accepted).stood(policies, asking);
-        effort.spend(policies.size() * PER_POLICY + stood.cost());
-        return stood.standing();
+    private Judged charged(Intake.Accepted accepted, Set<String> policies, Asking asking) {
+        Case changed = jury.of(accepted);
+        long cost = 0;
+        for (String policy : policies) {
+            cost += PER_POLICY + changed.stood(policy, asking).cost();
+        }
+        effort.spend(cost);
+        return new Judged(changed, policies, asking);
     }
 
     /** Whether a server's validation finds nothing in the changed object that it does not find in the object as it is. */

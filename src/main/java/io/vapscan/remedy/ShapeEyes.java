@@ -8,10 +8,10 @@ import io.vapscan.admission.Resemblance.Concern;
 import io.vapscan.admission.Resemblances;
 import io.vapscan.admission.World;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +56,7 @@ final class ShapeEyes {
 
     /** The policies that read any of these fields. */
     Readers readers(List<FieldPath> changed, AdmissionRequest request, Parts parts) {
-        Set<String> surely = new TreeSet<>();
+        Set<String> surely = new HashSet<>();
         List<CompiledPolicy> perhaps = List.of();
         for (FieldPath field : changed) {
             Readers known = readers.get(field);
@@ -74,7 +74,7 @@ final class ShapeEyes {
     }
 
     private Readers find(FieldPath field, AdmissionRequest request, Parts parts) {
-        Set<String> surely = new TreeSet<>();
+        Set<String> surely = new HashSet<>();
         List<CompiledPolicy> perhaps = new ArrayList<>();
         for (CompiledPolicy policy : policies.policies()) {
             String name = policy.policy().name();

@@ -18,6 +18,7 @@ final class Sight {
     private final Observation observation;
     private final Map<String, Seen> verdicts = new HashMap<>();
     private final Map<String, Seen> all = new HashMap<>();
+    private long size;
 
     Sight(ShapeEyes eyes, AdmissionRequest request) {
         this.eyes = eyes;
@@ -45,6 +46,14 @@ final class Sight {
 
     AdmissionRequest request() {
         return request;
+    }
+
+    /** How many values the request's object has, which is written so. */
+    long size(Map<String, Object> written) {
+        if (size == 0) {
+            size = Effort.size(written);
+        }
+        return size;
     }
 
     /** What is known of why the policy fails; null where nothing is. */

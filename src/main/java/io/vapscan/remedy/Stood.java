@@ -5,10 +5,10 @@ import io.vapscan.admission.PolicyEvaluation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an object stands with one policy, or with several.
+ * How an object stands with one policy.
  *
- * @param standing with their validations
- * @param cost what asking them took, in cost units
+ * @param standing with its validations
+ * @param cost what asking it took, in cost units
  */
 record Stood(Standing standing, long cost) {
 

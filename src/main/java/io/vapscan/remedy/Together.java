@@ -1,5 +1,7 @@
 package io.vapscan.remedy;
 
+import io.vapscan.object.Lists;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,7 +37,9 @@ final class Together {
     Map<String, Fixed> kept() {
         List<String> policies = List.copyOf(patches.keySet());
         new Covered(proof, found, patches).replace();
-        policies.forEach(this::agree);
+        if (isAnyContested()) {
+            policies.forEach(this::agree);
+        }
         Map<String, Fixed> kept = new LinkedHashMap<>();
         Joined joined = Joined.NOTHING;
         List<String> rest = policies;
@@ -95,6 +99,18 @@ final class Together {
         } catch (GaveUp tooMuch) {
             return false;
         }
+    }
+
+    /** Whether two policies give one place different values. */
+    private boolean isAnyContested() {
+        Map<FieldPath, Edit> first = new HashMap<>();
+        return Lists.any(
+                patches.values(),
+                patch -> Lists.any(
+                        patch.edits(),
+                        edit -> edit instanceof Edit.Set
+                                && !first.computeIfAbsent(edit.path(), path -> edit)
+                                        .equals(edit)));
     }
 
     /** Where two policies give one place different values, one of them may do for both; else what is appended is put behind. */

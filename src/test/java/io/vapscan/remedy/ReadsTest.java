@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -170,8 +169,8 @@ class ReadsTest {
             for (CompiledPolicy policy : court.policies().policies()) {
                 String name = policy.policy().name();
                 boolean differs = !jury.of(before)
-                                .stood(Set.of(name), Asking.ALL)
-                                .equals(jury.of(after).stood(Set.of(name), Asking.ALL))
+                                .stood(name, Asking.ALL)
+                                .equals(jury.of(after).stood(name, Asking.ALL))
                         || tellsApart(court, name, before.request(), after.request());
                 boolean touched = FieldPath.areRead(places, Reads.IDENTITY)
                         || FieldPath.areRead(places, court.parts().reads(policy));

@@ -16,6 +16,9 @@ record Digits(String sign, String text, int exponent) {
 
     private static final double EXACT_LONGS = 1L << 53;
 
+    /** No two decimals of so many digits at most are the same normal double. */
+    private static final int DISTINCT_DIGITS = 15;
+
     static Digits of(double value) {
         String sign = Double.doubleToRawLongBits(value) < 0 ? "-" : "";
         if (value == 0) {
@@ -31,8 +34,12 @@ record Digits(String sign, String text, int exponent) {
         if (value < EXACT_LONGS && value == Math.rint(value)) {
             return BigDecimal.valueOf((long) value);
         }
-        BigDecimal exact = new BigDecimal(value);
+
         BigDecimal shortest = new BigDecimal(Double.toString(value)).stripTrailingZeros();
+        if (shortest.precision() <= DISTINCT_DIGITS && value >= Double.MIN_NORMAL) {
+            return shortest;
+        }
+        BigDecimal exact = new BigDecimal(value);
         for (int precision = shortest.precision(); precision > 0; precision--) {
             BigDecimal candidate = nearest(exact, value, precision);
             if (candidate == null) {

@@ -87,7 +87,7 @@ final class Layout {
         int place = (hash ^ (hash >>> 16)) & (names.length - 1);
         while (true) {
             String there = names[place];
-            if (there == name || there == null || there.equals(name)) {
+            if (there == name || there == null || (there.hashCode() == hash && there.equals(name))) {
                 return place;
             }
             place = (place + 1) & (names.length - 1);
