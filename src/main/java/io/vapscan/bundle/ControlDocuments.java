@@ -1,9 +1,9 @@
 package io.vapscan.bundle;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.vapscan.object.Fields;
 import io.vapscan.object.JsonTree;
+import io.vapscan.object.Lists;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ public record ControlDocuments(List<ControlDocument> controls, List<String> faul
     public static ControlDocuments read(String path, byte[] content) {
         Object tree;
         try {
-            tree = new ObjectMapper().readValue(content, Object.class);
+            tree = JsonTree.first(content);
         } catch (JsonProcessingException problem) {
             return unreadable(
                     path + ":" + place(problem) + "not JSON, as control documents are: " + JsonTree.problem(problem));
@@ -89,8 +89,7 @@ public record ControlDocuments(List<ControlDocument> controls, List<String> faul
         }
 
         private void add(String id, Map<String, Object> tree, List<Map<String, Object>> trees) {
-            List<ControlDocument.Rule> rules =
-                    trees.stream().map(Collected::rule).toList();
+            List<ControlDocument.Rule> rules = Lists.mapped(trees, Collected::rule);
             for (ControlDocument.Rule rule : rules) {
                 if (rule.judged() && !rule.enumerator().isEmpty()) {
                     faults.add(path + ": control " + id + ": rule " + rule.name()

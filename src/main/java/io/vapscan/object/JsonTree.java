@@ -85,6 +85,21 @@ public final class JsonTree {
         }
     }
 
+    /**
+     * The value that a text begins with, of whatever kind.
+     *
+     * @throws JsonProcessingException with the place of what is no JSON
+     * @throws Unreadable for a text without a value, and for a number that no double holds
+     */
+    public static @Nullable Object first(byte[] content) throws IOException {
+        try (JsonParser parser = JSON.createParser(content)) {
+            if (parser.nextToken() == null) {
+                throw new Unreadable("the file is empty");
+            }
+            return value(parser);
+        }
+    }
+
     /** What a parser found wrong, without what it says of its own settings. */
     public static String problem(JsonProcessingException problem) {
         String message = String.valueOf(problem.getOriginalMessage());

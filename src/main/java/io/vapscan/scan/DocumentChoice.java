@@ -3,6 +3,7 @@ package io.vapscan.scan;
 import io.vapscan.bundle.Control;
 import io.vapscan.bundle.ControlDocument;
 import io.vapscan.bundle.ControlDocuments;
+import io.vapscan.object.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,16 +15,15 @@ final class DocumentChoice {
 
     /** The documents of these ids or names; all of them where none is named. */
     static List<ControlDocument> of(List<ControlDocuments> files, List<String> wanted) {
-        List<ControlDocument> all =
-                files.stream().flatMap(file -> file.controls().stream()).toList();
+        List<ControlDocument> all = new ArrayList<>();
+        files.forEach(file -> all.addAll(file.controls()));
         if (wanted.isEmpty()) {
             return all;
         }
         List<ControlDocument> chosen = new ArrayList<>();
         for (String name : wanted) {
-            List<ControlDocument> found = all.stream()
-                    .filter(one -> one.id().equalsIgnoreCase(name) || one.name().equalsIgnoreCase(name))
-                    .toList();
+            List<ControlDocument> found = Lists.filtered(
+                    all, one -> one.id().equalsIgnoreCase(name) || one.name().equalsIgnoreCase(name));
             if (found.isEmpty()) {
                 List<String> known = all.stream().map(ControlDocument::id).toList();
                 throw new UnknownNameException(

@@ -45,11 +45,14 @@ final class AnnotatedJson {
         return decoding.failure() == null ? (Struct) value : null;
     }
 
+    /** Made when the first annotation is read. */
+    private static final class Json {
+        static final ObjectMapper MAPPER = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    }
+
     private static @Nullable Object read(String json) {
         try {
-            return new ObjectMapper()
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .readValue(json, Object.class);
+            return Json.MAPPER.readValue(json, Object.class);
         } catch (JsonProcessingException e) {
             return null;
         }
